@@ -138,8 +138,8 @@ public final class Inspection {
         InetSocketAddress address = clients.get();
         int securePort = secureClients.get().map(InetSocketAddress::getPort).orElse(-1);
         ProcessFacts process = new ProcessFacts(
-                machine.startConfiguration(),
-                machine.properties(),
+                command.asksSettings() ? machine.startConfiguration() : "",
+                command.asksSettings() ? machine.properties() : Map.of(),
                 address.getHostString() + ":" + address.getPort(),
                 securePort);
         MachineFacts found = command.asksMachine() ? machine.facts() : MachineFacts.NOT_ASKED;

@@ -21,6 +21,8 @@ public record AdminCommand(Command names, Set<Need> needs, Function<Asked, Comma
         SERVICE,
         /** The facts of the machine, which take time to collect. */
         MACHINE,
+        /** The configuration and the properties of the process. It takes time to find the secrets among them. */
+        SETTINGS,
         /** What is counted for each observer. */
         OBSERVERS,
         /** That it is counted anew. */
@@ -35,6 +37,11 @@ public record AdminCommand(Command names, Set<Need> needs, Function<Asked, Comma
     /** Whether its answer needs the facts of the machine. */
     public boolean asksMachine() {
         return needs.contains(Need.MACHINE);
+    }
+
+    /** Whether its answer needs the configuration or the properties of the process. */
+    public boolean asksSettings() {
+        return needs.contains(Need.SETTINGS);
     }
 
     /** Whether its answer needs the observers. */

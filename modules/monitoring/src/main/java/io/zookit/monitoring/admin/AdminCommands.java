@@ -4,6 +4,7 @@ import static io.zookit.monitoring.admin.AdminCommand.Need.MACHINE;
 import static io.zookit.monitoring.admin.AdminCommand.Need.OBSERVERS;
 import static io.zookit.monitoring.admin.AdminCommand.Need.OBSERVERS_RESET;
 import static io.zookit.monitoring.admin.AdminCommand.Need.SERVICE;
+import static io.zookit.monitoring.admin.AdminCommand.Need.SETTINGS;
 
 import io.zookit.monitoring.admin.AdminCommand.Need;
 import io.zookit.monitoring.words.TraceMask;
@@ -35,7 +36,7 @@ public final class AdminCommands {
         add("environment env envi", ServerAnswers::environment, MACHINE);
         add("get_trace_mask gtmk", asked -> ServerAnswers.traceMask(traces));
         add("hash", ServerAnswers::digests, SERVICE);
-        add("initial_configuration icfg", ServerAnswers::startConfiguration, SERVICE);
+        add("initial_configuration icfg", ServerAnswers::startConfiguration, SERVICE, SETTINGS);
         add("is_read_only isro", ServerAnswers::isReadOnly, SERVICE);
         add("last_snapshot lsnp", ServerAnswers::lastSnapshot, SERVICE);
         add("leader lead", EnsembleAnswers::leader, SERVICE);
@@ -47,7 +48,7 @@ public final class AdminCommands {
         add("set_trace_mask stmk", asked -> ServerAnswers.setTraceMask(asked, traces));
         add("stat_reset srst", ServerAnswers::reset, SERVICE);
         add("stats stat", ClientAnswers::statistics, SERVICE, MACHINE);
-        add("system_properties sysp", ServerAnswers::properties);
+        add("system_properties sysp", ServerAnswers::properties, SETTINGS);
         add("top", TopAnswers::top, SERVICE);
         add("voting_view", EnsembleAnswers::voters, SERVICE);
         add("watch_summary wchs", ClientAnswers::watchTotals, SERVICE);

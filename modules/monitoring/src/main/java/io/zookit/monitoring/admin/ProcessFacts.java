@@ -3,7 +3,7 @@ package io.zookit.monitoring.admin;
 import java.util.Map;
 
 /**
- * What a process knows of itself without asking files.
+ * What a process knows of itself without asking files. Configuration and properties are empty for a command that does not show them.
  *
  * @param startConfiguration the lines it was started with, without secrets
  * @param properties the properties of its Java, without secrets

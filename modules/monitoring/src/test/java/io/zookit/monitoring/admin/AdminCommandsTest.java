@@ -14,6 +14,7 @@ import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.words.TraceMask;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.ObserverFacts;
+import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
 import java.util.Collections;
 import java.util.List;
@@ -207,5 +208,17 @@ class AdminCommandsTest {
         facts("srst");
         facts("crst");
         assertEquals("server connections", facts.resets.strip());
+    }
+
+    @Test
+    void onlyTheCommandsThatShowSettingsAskForThem() {
+        AdminCommands all = new AdminCommands(new TraceMask());
+
+        List<String> asking = all.names().stream()
+                .map(Command::name)
+                .filter(name -> all.find(name).asksSettings())
+                .toList();
+
+        assertEquals(List.of("initial_configuration", "system_properties"), asking);
     }
 }
