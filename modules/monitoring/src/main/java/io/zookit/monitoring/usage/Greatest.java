@@ -12,6 +12,7 @@ import java.util.function.ToLongFunction;
 final class Greatest<K> {
     private final int max;
     private final Map<K, Long> values = new HashMap<>();
+    /** No value is smaller, while all places are taken. */
     private long least;
 
     /**
@@ -26,7 +27,11 @@ final class Greatest<K> {
         if (value <= 0 || (values.size() == max && value <= least && !values.containsKey(key))) {
             return;
         }
-        values.put(key, value);
+        Long before = values.put(key, value);
+        if (before != null) {
+            least = Math.min(least, value);
+            return;
+        }
         if (values.size() > max) {
             values.remove(smallest());
         }
