@@ -33,8 +33,10 @@ final class GetDataOperation implements ReadOperation<PathRequest> {
         }
         if (node.dataLength() < 0) {
             reply.writeBuffer(null);
-        } else {
+        } else if (node.isContentUnchanging()) {
             reply.writeUnchanging(node.content(), node.dataOffset(), node.dataLength());
+        } else {
+            reply.writeBuffer(node.content(), node.dataOffset(), node.dataLength());
         }
         reply.writeStat(node.stat());
         return ErrorCode.OK;

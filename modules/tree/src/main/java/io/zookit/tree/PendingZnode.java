@@ -45,7 +45,7 @@ public sealed interface PendingZnode permits Znode, ChangedZnode {
     /** The access list; equal lists are mostly the same object. */
     List<Acl> acl();
 
-    /** The array that holds the data; never changed. */
+    /** The array that holds the data, until the next transaction is applied. */
     byte[] content();
 
     /** Where the data begins in {@link #content}. */

@@ -125,7 +125,9 @@ public final class SnapshotWalk {
     private void captureOnce(Znode node, String path) {
         if (node.walkMark() != captured && node.walkMark() != entered) {
             node.walkMark(captured);
-            capture.node(path, node.content(), node.dataOffset(), node.dataLength(), node.acl(), node.persistedStat());
+            byte[] content =
+                    node.isContentUnchanging() ? node.content() : node.content().clone();
+            capture.node(path, content, node.dataOffset(), node.dataLength(), node.acl(), node.persistedStat());
         }
     }
 

@@ -24,6 +24,10 @@ public final class Znode implements PendingZnode {
     private static final int DIGESTED = 4;
     private static final int WALK_MARK_SHIFT = 3;
     private static final int WALK_MARK_MASK = 0x1f;
+    private static final int UNUSED_SHIFT = 8;
+    /** Data may become shorter by so many bytes and stay in its array. */
+    private static final int UNUSED_BYTES_MAX = 0x1f;
+
     private static final int LENGTH_BITS = 7;
     /** An array of its own costs some thirty bytes. */
     private static final int OWN_ARRAY_BYTES_MIN = 512;
@@ -38,13 +42,14 @@ public final class Znode implements PendingZnode {
     int digest;
 
     /**
-     * From high to low: 5 bits that the last {@link SnapshotWalk} that came by has left; 3 flags.
+     * From high to low: how many bytes at the end of {@link #content} are unused; 5 bits that the last {@link SnapshotWalk} that came by has left; 3 flags.
      */
     private int marks;
 
     /**
      * Length of the name (seven bits a byte, low bits first, high bit set on all but the last), name, and data unless it has an
-     * array of its own. Never changed.
+     * array of its own. New data that fits is written over the old. A new array for each change would outlive the next collection in a large
+     * tree, and the collector would copy it while clients wait.
      */
     private byte[] content;
 
@@ -170,6 +175,11 @@ public final class Znode implements PendingZnode {
         return ownArray == null ? content : ownArray;
     }
 
+    /** Whether {@link #content} stays as it is when the znode changes, so that it may be kept without a copy. It does for long data. */
+    public boolean isContentUnchanging() {
+        return longData != null;
+    }
+
     @Override
     public int dataOffset() {
         return longData == null ? nameEnd() : 0;
@@ -183,7 +193,7 @@ public final class Znode implements PendingZnode {
     /** Bytes of data, 0 also when there is none. */
     int dataBytes() {
         byte[] ownArray = longData;
-        return ownArray == null ? content.length - nameEnd() : ownArray.length;
+        return ownArray == null ? content.length - nameEnd() - (marks >>> UNUSED_SHIFT) : ownArray.length;
     }
 
     /** The facts as a client sees them. */
@@ -336,11 +346,12 @@ public final class Znode implements PendingZnode {
         byte[] ownArray = longOrNull(data);
         byte[] inContent = ownArray == null && data != null ? data : NO_BYTES;
         int nameEnd = nameEnd();
-        if (nameEnd + inContent.length != content.length) {
+        int unusedBytes = content.length - nameEnd - inContent.length;
+        if (unusedBytes < 0 || unusedBytes > UNUSED_BYTES_MAX) {
             content = Arrays.copyOf(content, nameEnd + inContent.length);
-        } else if (inContent.length > 0) {
-            content = content.clone();
+            unusedBytes = 0;
         }
+        marks = (marks & ~(UNUSED_BYTES_MAX << UNUSED_SHIFT)) | (unusedBytes << UNUSED_SHIFT);
         System.arraycopy(inContent, 0, content, nameEnd, inContent.length);
         longData = ownArray;
         marks = data == null ? marks & ~HAS_DATA : marks | HAS_DATA;

@@ -16,7 +16,9 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Stat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,13 +104,14 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void contentIsReplacedAndNeverChanged() {
+    void whatAWalkHasCapturedIsNeverChanged() {
         apply(1, create("/a", 1));
-        byte[] before = tree.find("/a").content();
-        byte[] copy = before.clone();
-        apply(2, set("/a", 1));
-        assertArrayEquals(copy, before);
-        assertTrue(before != tree.find("/a").content());
+        apply(2, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {1, 2}, 1));
+        Map<String, ByteBuffer> captured = new HashMap<>();
+        tree.startWalk((path, content, offset, length, acl, stat) ->
+                captured.put(path, ByteBuffer.wrap(content, offset, Math.max(0, length))));
+        apply(3, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {3, 4}, 2));
+        assertEquals(ByteBuffer.wrap(new byte[] {1, 2}), captured.get("/a"));
     }
 
     @Test

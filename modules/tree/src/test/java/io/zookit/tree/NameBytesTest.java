@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NameBytesTest {
@@ -59,8 +60,7 @@ class NameBytesTest {
         Znode node = new Znode(stat, path, 1, new byte[] {5, 6}, false, false, new AclTable().use(Acl.OPEN_UNSAFE));
         assertEquals(path.substring(1), node.name());
         assertArrayEquals(new byte[] {5, 6}, data(node));
-        byte[] before = node.content().clone();
-        byte[] held = node.content();
+
         for (byte[] next :
                 new byte[][] {{7, 8}, {7, 8, 9}, {}, null, {1}, new byte[511], new byte[512], {2}, new byte[600]}) {
             node.setData(next, 2, 2, 1);
@@ -68,7 +68,22 @@ class NameBytesTest {
             assertArrayEquals(next == null ? new byte[0] : next, data(node));
             assertEquals(path.substring(1), node.name());
         }
-        assertArrayEquals(before, held, "what a snapshot may hold is not written to");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100,true", "99,true", "69,true", "68,false", "101,false"})
+    void stayInTheirArrayWhenNewDataFitsAndLeavesLittleUnused(int length, boolean stays) {
+        PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
+        Znode node = new Znode(stat, "/a", 1, new byte[100], false, false, new AclTable().use(Acl.OPEN_UNSAFE));
+        node.walkMark(31);
+        byte[] before = node.content();
+        byte[] next = new byte[length];
+        Arrays.fill(next, (byte) 7);
+        node.setData(next, 2, 2, 1);
+        assertEquals(stays, before == node.content());
+        assertFalse(node.isContentUnchanging());
+        assertArrayEquals(next, data(node));
+        assertEquals(31, node.walkMark());
     }
 
     @Test
