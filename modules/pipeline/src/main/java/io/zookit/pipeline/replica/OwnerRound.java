@@ -59,7 +59,7 @@ public final class OwnerRound {
         logQueue.publish();
         stages.replies().flush();
         resumeStarved();
-        stages.storage().snapshots().turnEnds();
+        stages.storage().snapshots().turnEnds(nowMillis);
         timer.at(nextDeadlineMillis(nowMillis));
         ended.run();
     }
@@ -151,13 +151,15 @@ public final class OwnerRound {
                 takenTime.isBehind() ? Long.MAX_VALUE : stages.sessions().all().nextDeadlineMillis();
         long handshakes = stages.arrival().handshakes().nextDeadlineMillis();
         long verdicts = stages.arrival().authenticate().nextDeadlineMillis();
-        long sweep = stages.role().sweep().nextDeadlineMillis();
+        long upkeep = Math.min(
+                stages.role().sweep().nextDeadlineMillis(),
+                stages.storage().snapshots().nextDeadlineMillis(nowMillis));
         long leader = Math.min(
                 stages.role().readOnly().nextDeadlineMillis(),
                 stages.role().changes().nextDeadlineMillis());
         long words = Math.min(
                 stages.words().nextDeadlineMillis(nowMillis),
                 stages.requests().hold().nextDeadlineMillis(nowMillis));
-        return Math.min(Math.min(leader, Math.min(sweep, words)), Math.min(sessions, Math.min(handshakes, verdicts)));
+        return Math.min(Math.min(leader, Math.min(upkeep, words)), Math.min(sessions, Math.min(handshakes, verdicts)));
     }
 }

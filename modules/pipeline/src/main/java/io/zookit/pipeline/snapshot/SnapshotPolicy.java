@@ -39,6 +39,11 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
     public boolean isDue(int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes) {
         return transactionsLogged >= transactionsWanted
                 && bytesLogged >= logBytes
-                && (!outgrowsData || bytesLogged >= Math.min(GROWTH * dataBytes, LOG_BYTES_MAX));
+                && (!outgrowsData || hasOutgrown(bytesLogged, dataBytes));
+    }
+
+    /** Whether a log of so many bytes has outgrown the data. */
+    static boolean hasOutgrown(long bytesLogged, long dataBytes) {
+        return bytesLogged >= Math.min(GROWTH * dataBytes, LOG_BYTES_MAX);
     }
 }

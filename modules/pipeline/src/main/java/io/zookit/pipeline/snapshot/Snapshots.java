@@ -30,8 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Snapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
-    /** The longest the owner walks in one turn. */
-    private static final long SLICE_NANOS = 500_000;
+
     /** Znodes between two looks at the clock. */
     private static final int STEP_NODES = 64;
     /** Full chunks that wait for the writer before the walk pauses. */
@@ -62,6 +61,10 @@ public final class Snapshots implements AutoCloseable {
     private long bytesToCapture;
     private @Nullable SnapshotWalk walk;
     private long wantedZxid = NOT_WANTED;
+    /** Whether the snapshot that is being taken was begun for a learner or an operator. */
+    private boolean awaited;
+
+    private final SnapshotPace pace = new SnapshotPace();
     /** What is being written, and whether anything may be: also asked by the thread that changes the storage. */
     private final Object starting = new Object();
 
@@ -113,10 +116,10 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /** The owner's turn ends: goes on with a snapshot, or begins one when it is due. */
-    public void turnEnds() {
+    public void turnEnds(long nowMillis) {
         keepRoom();
         if (walk != null) {
-            goOn(walk);
+            goOn(walk, nowMillis);
         } else if ((isDue() || isWanted())
                 && (writing == null || writing.isOver())
                 && freeSpace.hasRoomFor(dataBytes())) {
@@ -211,6 +214,7 @@ public final class Snapshots implements AutoCloseable {
         transactionsBefore = logged.transactions();
         bytesBefore = logged.bytes();
         bytesToCapture = dataBytes();
+        awaited = wantedZxid != NOT_WANTED;
         wantedZxid = NOT_WANTED;
         rollLog.run();
         piled.clear();
@@ -230,8 +234,8 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** One slice. */
-    private void goOn(SnapshotWalk walking) {
+    /** Hands over what was captured, and walks one slice when it is time for that. */
+    private void goOn(SnapshotWalk walking, long nowMillis) {
         SnapshotWriting current = Objects.requireNonNull(writing, "writing");
         handOver(current);
         boolean tooSlow = piled.size() > CHUNKS_PILED_MAX;
@@ -242,10 +246,28 @@ public final class Snapshots implements AutoCloseable {
             LOG.warn(
                     "snapshot given up: the disk is too slow for the changes that come meanwhile; the next try is due later");
         }
-        if (walk == null) {
-            return;
+        pace.turnEnds(nowMillis, statistics.received() + state.tree().lastZxid());
+        if (walk != null && piled.isEmpty() && (nowMillis >= pace.nextSliceMillis() || isUrgent())) {
+            long beganNanos = clock.monotonicNanos();
+            slice(walking, current, beganNanos + SnapshotPace.SLICE_NANOS);
+            pace.walked(clock.monotonicMillis(), clock.monotonicNanos() - beganNanos);
         }
-        long until = clock.monotonicNanos() + SLICE_NANOS;
+    }
+
+    /** Whether the walk takes no rests: the snapshot is waited for, the disk needs a purge, or the log outgrows it. */
+    private boolean isUrgent() {
+        return awaited
+                || wantedZxid != NOT_WANTED
+                || freeSpace.isLow()
+                || SnapshotPolicy.hasOutgrown(logged.bytes() - bytesBefore, dataBytes());
+    }
+
+    /** When the walk goes on after a rest, in milliseconds of the monotonic clock. */
+    public long nextDeadlineMillis(long nowMillis) {
+        return walk != null && nowMillis < pace.nextSliceMillis() ? pace.nextSliceMillis() : Long.MAX_VALUE;
+    }
+
+    private void slice(SnapshotWalk walking, SnapshotWriting current, long untilNanos) {
         while (piled.isEmpty()) {
             if (walking.step(STEP_NODES)) {
                 finish(current);
@@ -255,7 +277,7 @@ public final class Snapshots implements AutoCloseable {
                 pile();
                 handOver(current);
             }
-            if (clock.monotonicNanos() >= until) {
+            if (clock.monotonicNanos() >= untilNanos) {
                 announce.run();
                 return;
             }

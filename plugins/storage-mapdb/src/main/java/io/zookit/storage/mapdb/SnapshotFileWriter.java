@@ -25,7 +25,7 @@ import org.mapdb.SortedTableMap;
 /** Writes a snapshot under an unfinished name; at the end it is forced, renamed, and the directory forced. One thread. */
 final class SnapshotFileWriter implements SnapshotWriter {
     /** So much is written between two forces: a force of the log that happens meanwhile does not have the whole file to wait for. */
-    private static final long FORCE_BYTES = 4L << 20;
+    private static final long FORCE_BYTES = 1L << 20;
 
     private final DiskCalls disk;
     private final Path directory;
