@@ -119,6 +119,9 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
             inbox.leave(() -> learner.logged(zxid, record));
         }
         log.addAtOnce(zxid, record);
+        if (!visits.saysWhenRoundsEnd()) {
+            log.announce();
+        }
     }
 
     @Override
@@ -190,6 +193,7 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void roundEnded() {
+        log.announce();
         visits.roundEnded();
     }
 

@@ -1,6 +1,5 @@
 package io.zookit.pipeline;
 
-import com.lmax.disruptor.BlockingWaitStrategy;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.monitoring.Inspection;
@@ -14,6 +13,7 @@ import io.zookit.pipeline.inspection.Administration;
 import io.zookit.pipeline.inspection.PipelineFacts;
 import io.zookit.pipeline.log.LogEvent;
 import io.zookit.pipeline.log.LogQueue;
+import io.zookit.pipeline.log.LogWait;
 import io.zookit.pipeline.log.RecordRing;
 import io.zookit.pipeline.replica.OwnerRound;
 import io.zookit.pipeline.replica.Stages;
@@ -84,17 +84,17 @@ public final class Pipeline implements AutoCloseable {
         this.turns = new Turns(this::turn, parts.transport());
 
         RequestRing requests = new RequestRing(options.requestRingSize());
+        LogWait logWait = new LogWait();
         // One producer at a time, the owner of the state, but not always the same thread: the ring must not tie itself
         // to one.
-        RingBuffer<LogEvent> log =
-                RingBuffer.createMultiProducer(LogEvent::new, options.logRingSize(), new BlockingWaitStrategy());
+        RingBuffer<LogEvent> log = RingBuffer.createMultiProducer(LogEvent::new, options.logRingSize(), logWait);
         OwnerInbox inbox = new OwnerInbox(turns::request);
         EnsembleConsensus ensemble =
                 parts.consensus() instanceof EnsembleConsensus several ? several : NoEnsemble.INSTANCE;
         this.role = new ServerRole(ensemble == NoEnsemble.INSTANCE);
         // An ensemble keeps records for its learners, so that each has to have an array of its own.
         RecordRing records = new RecordRing(role.isAlone() ? RecordRing.BYTES : 0);
-        this.logQueue = new LogQueue(log, records, parts.workers()::pause);
+        this.logQueue = new LogQueue(log, logWait, records, parts.workers()::pause);
 
         Statistics statistics = new Statistics();
         long snapshotZxid = recovered.snapshotZxid();

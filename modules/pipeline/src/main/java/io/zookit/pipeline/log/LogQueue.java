@@ -10,7 +10,8 @@ import java.util.List;
  * The way into the log ring. A server alone collects records as it proposes them and puts them into slots together at the end of
  * the turn, so that the log thread is woken once and finds them as one batch. Slots taken earlier would wake it for nothing, and it would
  * look at them again and again until they are filled. In an ensemble the consensus puts in one after the
- * other, as its links bring them. Each way has one thread at a time, and a server uses one of them.
+ * other, as its links bring them,
+ * and wakes the log thread at the end of its round. Each way has one thread at a time, and a server uses one of them.
  *
  * <p>The owner of the state never waits for a slot: credits see to it that there is one. The consensus thread waits, until there is
  * room or the server ends. Neither waits inside the ring, where a log thread that has failed would let it wait for ever.
@@ -22,19 +23,25 @@ public final class LogQueue {
     private static final long NOTHING = -1;
 
     private final RingBuffer<LogEvent> ring;
+    private final LogWait wait;
     private final RecordRing records;
     private final Runnable pause;
     /** What is collected, and behind it entries to be used again. */
     private final List<LogEvent> collected = new ArrayList<>();
 
     private int size;
+    /** Whether records were published that the log thread was not woken for. */
+    private volatile boolean unannounced;
+
     private volatile boolean ended;
 
     /**
+     * @param wait the strategy that the ring was made with
      * @param pause lets the log thread go on for a moment
      */
-    public LogQueue(RingBuffer<LogEvent> ring, RecordRing records, Runnable pause) {
+    public LogQueue(RingBuffer<LogEvent> ring, LogWait wait, RecordRing records, Runnable pause) {
         this.ring = ring;
+        this.wait = wait;
         this.records = records;
         this.pause = pause;
     }
@@ -66,12 +73,26 @@ public final class LogQueue {
         return ring.hasAvailableCapacity(1);
     }
 
-    /** Adds a record and publishes it; waits while there is no room. When the server ends, the record is dropped. */
+    /**
+     * Adds a record and publishes it; waits while there is no room. When the server ends, the record is dropped. A log thread that sleeps finds
+     * it after {@link #announce}.
+     */
     public void addAtOnce(long zxid, byte[] record) {
         long sequence = awaitNext();
         if (sequence != NOTHING) {
             ring.get(sequence).set(zxid, record);
-            ring.publish(sequence);
+            wait.publishQuietly(ring, sequence);
+            if (!unannounced) {
+                unannounced = true;
+            }
+        }
+    }
+
+    /** Wakes the log thread for the records that were added at once. Any thread. */
+    public void announce() {
+        if (unannounced) {
+            unannounced = false;
+            wait.signalAllWhenBlocking();
         }
     }
 
@@ -93,6 +114,7 @@ public final class LogQueue {
             if (sequence != NOTHING) {
                 return sequence;
             }
+            announce();
             pause.run();
         }
         return NOTHING;
@@ -113,6 +135,7 @@ public final class LogQueue {
 
     /** Publishes what was added. */
     public void publish() {
+        announce();
         if (size > 0) {
             long last = ring.next(size);
             long first = last - size + 1;

@@ -47,4 +47,9 @@ public final class OwnerVisits {
             turns.visit();
         }
     }
+
+    /** Whether the consensus tells of the end of each round, so that work can be left until then. */
+    public boolean saysWhenRoundsEnd() {
+        return saysWhenRoundsEnd;
+    }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.lmax.disruptor.BatchEventProcessor;
 import com.lmax.disruptor.BatchEventProcessorBuilder;
-import com.lmax.disruptor.BlockingWaitStrategy;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import io.zookit.monitoring.Statistics;
@@ -17,17 +16,20 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.TransactionLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class LogQueueTest {
     private static final int SLOTS = 4;
     /** So long that each is a sync of its own. */
     private static final byte[] LONG_RECORD = new byte[4 << 20];
 
-    private final RingBuffer<LogEvent> ring =
-            RingBuffer.createMultiProducer(LogEvent::new, SLOTS, new BlockingWaitStrategy());
+    private final LogWait wait = new LogWait();
+    private final RingBuffer<LogEvent> ring = RingBuffer.createMultiProducer(LogEvent::new, SLOTS, wait);
     private final RecordRing records = new RecordRing(0);
-    private final LogQueue queue = new LogQueue(ring, records, Thread::onSpinWait);
+    private final LogQueue queue = new LogQueue(ring, wait, records, Thread::yield);
 
     @Test
     void theSlotsOfASyncAreFreeWhenTheConsensusHearsOfIt() {
@@ -77,6 +79,36 @@ class LogQueueTest {
         queue.end();
         consensus.join(20_000);
         assertFalse(consensus.isAlive());
+    }
+
+    @Test
+    @Timeout(60)
+    void theLogThreadMissesNoRoundOfTheConsensusAndEndsWhenItIsHalted() throws InterruptedException {
+        BlockingQueue<Long> synced = new LinkedBlockingQueue<>();
+        LogStage stage = new LogStage(
+                new EmptyLog(), new HearingConsensus(synced::add), ServerClock.system(), new Statistics(), records);
+        BatchEventProcessor<LogEvent> processor =
+                new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
+        ring.addGatingSequences(processor.getSequence());
+        Thread log = new Thread(processor);
+        log.start();
+
+        long zxid = 0;
+        for (int round = 0; round < 2_000; round++) {
+            // Some rounds have more records than the ring has slots.
+            for (int record = 0; record <= round % (2 * SLOTS); record++) {
+                queue.addAtOnce(++zxid, new byte[1]);
+            }
+            queue.announce();
+            long durable = 0;
+            while (durable < zxid) {
+                durable = synced.take();
+            }
+            assertEquals(zxid, durable);
+        }
+
+        processor.halt();
+        log.join();
     }
 
     private interface Hearing {
