@@ -74,8 +74,13 @@ public final class Pipeline implements AutoCloseable {
         this.parts = parts;
         TreeOptions treeOptions = new TreeOptions(
                 options.digest(), options.extendedTypes(), parts.random().nextLong(), options.changesBytesMax());
-        Supplier<Recovery.Recovered> recovery =
-                () -> new Recovery(parts.storage(), treeOptions, parts.clock(), parts.progress()).recover();
+        Supplier<Recovery.Recovered> recovery = () -> new Recovery(
+                        parts.storage(),
+                        treeOptions,
+                        parts.clock(),
+                        parts.progress(),
+                        parts.threads().apply("recovery"))
+                .recover();
         Recovery.Recovered recovered = recovery.get();
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();

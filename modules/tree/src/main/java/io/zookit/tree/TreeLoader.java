@@ -36,6 +36,21 @@ public final class TreeLoader {
      * @throws BrokenSnapshotException when its parent was not loaded before, or the znode itself was
      */
     public void load(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+        take(path, copyOf(data), acl, stat);
+    }
+
+    /** The data of a znode from position to limit in a new array, for {@link #take}. Any thread. */
+    public static byte @Nullable [] copyOf(@Nullable ByteBuffer data) {
+        if (data == null) {
+            return null;
+        }
+        byte[] bytes = new byte[data.remaining()];
+        data.get(data.position(), bytes);
+        return bytes;
+    }
+
+    /** Like {@link #load}, with data that belongs to the tree from now on. */
+    public void take(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {
         int slash = path.lastIndexOf('/');
         boolean isRoot = path.isEmpty() || path.equals(ZnodePath.ROOT);
         String complete = isRoot ? ZnodePath.ROOT : path;
@@ -50,12 +65,7 @@ public final class TreeLoader {
         if (there != null) {
             throw broken(complete, stat, "is there twice");
         }
-        byte[] bytes = null;
-        if (data != null) {
-            bytes = new byte[data.remaining()];
-            data.get(data.position(), bytes);
-        }
-        znodes.add(above, complete, bytes, acl, stat, null);
+        znodes.add(above, complete, data, acl, stat, null);
     }
 
     private @Nullable Znode parentOf(String path, int slash) {

@@ -25,6 +25,7 @@ import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,15 +42,25 @@ public final class Recovery {
     private final TreeOptions treeOptions;
     private final ServerClock clock;
     private final RecoveryProgress progress;
+    private final ThreadFactory threads;
     private final DigestComparison digests = new DigestComparison(true);
     private final List<PassedOver> passedOver = new ArrayList<>();
     private long digestsCountFrom;
 
-    public Recovery(Storage storage, TreeOptions treeOptions, ServerClock clock, RecoveryProgress progress) {
+    /**
+     * @param threads makes the thread that builds a large tree while the storage is read
+     */
+    public Recovery(
+            Storage storage,
+            TreeOptions treeOptions,
+            ServerClock clock,
+            RecoveryProgress progress,
+            ThreadFactory threads) {
         this.storage = storage;
         this.treeOptions = treeOptions;
         this.clock = clock;
         this.progress = progress;
+        this.threads = threads;
     }
 
     /**
@@ -130,8 +141,8 @@ public final class Recovery {
     private @Nullable Base newestSoundSnapshot() {
         for (long zxid : storage.snapshots().zxids()) {
             progress.snapshot(zxid);
-            Loading loading = new Loading(new DataTree(treeOptions), new SessionTable<>());
-            try {
+            try (TreeWork work = new TreeWork(threads)) {
+                Loading loading = new Loading(new DataTree(treeOptions), new SessionTable<>(), work);
                 storage.snapshots().read(zxid, loading);
                 loading.finish(zxid);
                 digestsCountFrom = loading.exactFrom;
@@ -178,19 +189,24 @@ public final class Recovery {
     private Logged replay(Base base) {
         Logged replayed = new Logged(0, 0);
         long previous = base.zxid;
-        try (LogReader reader = storage.log().read(base.zxid)) {
+        try (LogReader reader = storage.log().read(base.zxid);
+                TreeWork work = new TreeWork(threads)) {
             while (reader.next()) {
                 long zxid = reader.zxid();
                 if (!Zxid.follows(zxid, previous)) {
                     throw new CorruptStorageException(storage.location() + ": the log goes from " + Zxid.text(previous)
                             + " to " + Zxid.text(zxid) + "; transactions are missing");
                 }
-                replayed.add(reader.record().remaining());
-                replay(base, zxid, reader.record());
+                ByteBuffer record = reader.record();
+                int bytes = record.remaining();
+                LoggedTxn logged = decode(zxid, record);
+                work.add(() -> replay(base, zxid, logged), bytes);
+                replayed.add(bytes);
                 progress.transaction(zxid);
                 requireNothingBetween(previous, zxid);
                 previous = zxid;
             }
+            work.finish();
         }
         requireNothingBetween(previous, Long.MAX_VALUE);
         return replayed;
@@ -209,14 +225,16 @@ public final class Recovery {
         }
     }
 
-    private void replay(Base base, long zxid, ByteBuffer record) {
-        LoggedTxn logged;
+    private LoggedTxn decode(long zxid, ByteBuffer record) {
         try {
-            logged = TxnCodec.read(new JuteReader(record));
+            return TxnCodec.read(new JuteReader(record));
         } catch (WireFormatException malformed) {
             throw new CorruptStorageException(storage.location() + ": the record of " + Zxid.text(zxid)
                     + " is no transaction: " + malformed.getMessage());
         }
+    }
+
+    private void replay(Base base, long zxid, LoggedTxn logged) {
         long sessionId = logged.header().sessionId();
         base.tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
         if (logged.txn() instanceof Txn.CreateSession open) {
@@ -241,11 +259,13 @@ public final class Recovery {
         private final DataTree tree;
         private final SessionTable<ClientConnection> sessions;
         private final TreeLoader loader;
+        private final TreeWork work;
         private @Nullable Long digest;
         private long exactFrom;
 
-        Loading(DataTree tree, SessionTable<ClientConnection> sessions) {
+        Loading(DataTree tree, SessionTable<ClientConnection> sessions, TreeWork work) {
             this.tree = tree;
+            this.work = work;
             this.sessions = sessions;
             this.loader = tree.startLoad();
         }
@@ -257,7 +277,10 @@ public final class Recovery {
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            loader.load(path, data, acl, stat);
+            // The storage may use its buffer and its list again.
+            byte[] bytes = TreeLoader.copyOf(data);
+            List<Acl> entries = List.copyOf(acl);
+            work.add(() -> loader.take(path, bytes, entries, stat), path.length() + (bytes == null ? 0 : bytes.length));
             progress.znode();
         }
 
@@ -272,6 +295,7 @@ public final class Recovery {
         }
 
         void finish(long zxid) {
+            work.finish();
             loader.finish(zxid);
             tree.recentChanges().unknownUpTo(exactFrom);
             if (digest != null && treeOptions.digestEnabled() && digest != tree.digest()) {

@@ -18,7 +18,9 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
+import io.zookit.tree.Znode;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.io.IOException;
@@ -28,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** When an older snapshot may take the place of the newest one: never for less than was acknowledged. */
@@ -41,6 +44,8 @@ class RecoveryTest {
             new StorageException("the disk does not give it", new IOException("Input/output error"));
 
     private final NavigableSet<Long> log = new TreeSet<>();
+    /** How many the older snapshot has beside those of every tree. */
+    private int znodes;
 
     /**
      * Starts with both snapshots and a log.
@@ -53,7 +58,12 @@ class RecoveryTest {
         for (long zxid : logged) {
             log.add(zxid);
         }
-        return new Recovery(storage(newest), new TreeOptions(true, true), ServerClock.system(), new RecoveryProgress())
+        return new Recovery(
+                        storage(newest),
+                        new TreeOptions(true, true),
+                        ServerClock.system(),
+                        new RecoveryProgress(),
+                        Thread::new)
                 .recover()
                 .lastZxid();
     }
@@ -73,6 +83,27 @@ class RecoveryTest {
     void whatMayBeMissingForASnapshotThatCannotBeReadStopsTheStartWithItsReason() {
         assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recovered(UNREADABLE, Zxid.of(5, 1))));
         assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recovered(UNREADABLE, Zxid.of(4, 8))));
+    }
+
+    @Test
+    void aLargeStateIsWholeThoughTheStorageUsesItsBufferAgain() {
+        znodes = TreeWork.CHANGES_AT_ONCE + 20_000;
+        LongStream.rangeClosed(1, znodes).forEach(counter -> log.add(OLDER + counter));
+
+        DataTree tree = new Recovery(
+                        storage(DAMAGED),
+                        new TreeOptions(true, true),
+                        ServerClock.system(),
+                        new RecoveryProgress(),
+                        Thread::new)
+                .recover()
+                .tree();
+
+        assertEquals(OLDER + znodes, tree.lastZxid());
+        for (int number = 0; number < znodes; number++) {
+            Znode node = tree.find("/" + number);
+            assertEquals(number, ByteBuffer.wrap(node.content()).getInt(node.dataOffset()));
+        }
     }
 
     private static <T> T of(Class<T> type, InvocationHandler answers) {
@@ -102,10 +133,14 @@ class RecoveryTest {
         });
     }
 
-    private static void writeTo(SnapshotSink sink) {
+    private void writeTo(SnapshotSink sink) {
         PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
         for (String path : List.of("/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota")) {
             sink.node(path, ByteBuffer.allocate(0), Acl.OPEN_UNSAFE, stat);
+        }
+        ByteBuffer data = ByteBuffer.allocate(Integer.BYTES);
+        for (int number = 0; number < znodes; number++) {
+            sink.node("/" + number, data.putInt(0, number), Acl.OPEN_UNSAFE, stat);
         }
         sink.end(null);
     }

@@ -79,7 +79,8 @@ final class SnapshotRecords {
             for (int i = 0; i < count; i++) {
                 list.add(new Acl(bytes.getInt(), new Id(text(bytes), text(bytes))));
             }
-            return List.copyOf(list);
+            // Most znodes have the open list, and the tree knows that object without a look into it.
+            return list.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(list);
         } catch (BufferUnderflowException e) {
             throw tooShort();
         }
