@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;
 import java.nio.ByteBuffer;
@@ -31,10 +32,34 @@ final class ArrivedPackets {
     void take(ByteBuffer bytes, int dataBytesMax) {
         @Nullable QuorumMessage next;
         while (!isFull() && !endWithSnapshot() && (next = QuorumCodec.read(bytes, dataBytesMax)) != null) {
+            add(next);
+        }
+    }
+
+    private void add(QuorumMessage next) {
+        int last = messages.size() - 1;
+        if (last >= 0 && covers(next, messages.get(last))) {
+            messages.set(last, next);
+        } else {
             messages.add(next);
             // At least one, so that small ones are bounded too.
             kilobytes = Math.min(kilobytes + 1 + LinkOutput.bytes(next) / 1024, kilobytesMax);
         }
+    }
+
+    /** The protocol has an ACK and a COMMIT for each transaction. The core takes both as watermarks, so of a run it needs only the last one. */
+    private static boolean covers(QuorumMessage next, QuorumMessage before) {
+        if (next instanceof QuorumMessage.Ack ack && before instanceof QuorumMessage.Ack earlier) {
+            return isNextTransaction(ack.zxid(), earlier.zxid());
+        }
+        return next instanceof QuorumMessage.Commit commit
+                && before instanceof QuorumMessage.Commit earlier
+                && isNextTransaction(commit.zxid(), earlier.zxid());
+    }
+
+    /** Counter 0 is no transaction: its ACK answers NEWLEADER. */
+    private static boolean isNextTransaction(long zxid, long before) {
+        return zxid == before + 1 && Zxid.counter(before) != 0 && Zxid.counter(zxid) != 0;
     }
 
     List<QuorumMessage> messages() {
