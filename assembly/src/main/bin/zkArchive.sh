@@ -38,9 +38,21 @@ work="$(mktemp -d)"
 new="$archive.new"
 trap 'rm -rf "$work" "$new" "$busy" "$ZOOKEEPER_PREFIX/client-classes.jsa.new"' EXIT
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
-sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|server\.[0-9]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
+sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
   "$ZOOCFG" > "$work/zoo.cfg"
 printf '\n%s\n' "dataDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
+# An ensemble of one member needs the classes of a standalone server, and those of members too. It serves without its ports for other members,
+# so they may be taken. Plugins that were chosen for a standalone server need not work in an ensemble.
+members="$(property 'server\.[0-9]+')$(property dynamicConfigFile)"
+chosen="$(property 'plugin\.consensus')$(property 'plugin\.storage')"
+if [ -d "$ZOOPLUGINDIR/consensus-zab" ] && { [ -n "$members" ] || [ -z "$chosen" ]; }; then
+  mkdir "$work/data"
+  echo 1 > "$work/data/myid"
+  : > "$work/data/initialize"
+  member_port=$((50000 + RANDOM % 10000))
+  printf '%s\n' "server.1=127.0.0.1:$member_port:$((member_port + 1))" standaloneEnabled=false electionPortBindRetry=0 initLimit=10 syncLimit=5 \
+    >> "$work/zoo.cfg"
+fi
 
 # The options of the server, but for those that would take its memory a second time, its ports or the files of its logs.
 read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
@@ -85,6 +97,8 @@ client="$ZOOKEEPER_PREFIX/client-classes.jsa"
 rm -f "$client.new"
 JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new -Xlog:cds=off -Xlog:cds+dynamic=off" \
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
+printf '%s\n' "create /archive" "set /archive data" "delete /archive" |
+  JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
 kill "$server"
 wait "$server"
 if [ ! -f "$new" ]; then

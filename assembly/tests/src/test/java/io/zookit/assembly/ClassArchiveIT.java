@@ -73,18 +73,36 @@ class ClassArchiveIT {
                         "history"))) {
             assertEquals(0, client.exitCode(), client::text);
         }
-        assertArchived(loadedByClient);
+        assertArchived(loadedByClient, "io.zookit.");
         Path loaded = directory.resolve("loaded");
         try (Running server = run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
             server.awaitLine(Server.READY);
         }
-        assertArchived(loaded);
+        assertArchived(loaded, "io.zookit.");
+
+        Path loadedByMember = directory.resolve("loaded-by-member");
+        Path data = Files.createDirectory(directory.resolve("member"));
+        Files.writeString(data.resolve("myid"), "1");
+        Files.write(
+                directory.resolve("zoo.cfg"),
+                List.of(
+                        "dataDir=" + data,
+                        "clientPort=" + Server.freePort(),
+                        "admin.enableServer=false",
+                        "standaloneEnabled=false",
+                        "initLimit=10",
+                        "syncLimit=5",
+                        "server.1=127.0.0.1:" + Server.freePort() + ":" + Server.freePort()));
+        try (Running member =
+                run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loadedByMember), "start-foreground")) {
+            member.awaitLine("leader in epoch");
+        }
+        assertArchived(loadedByMember, "io.zookit.zab.Leading");
     }
 
-    private static void assertArchived(Path loaded) throws Exception {
+    private static void assertArchived(Path loaded, String name) throws Exception {
         try (var lines = Files.lines(loaded)) {
-            assertTrue(
-                    lines.anyMatch(line -> line.contains(" io.zookit.") && line.endsWith("shared objects file (top)")));
+            assertTrue(lines.anyMatch(line -> line.contains(" " + name) && line.endsWith("shared objects file (top)")));
         }
     }
 }

@@ -50,7 +50,7 @@ public final class StoredMembership {
 
     /** Tells of a configuration that names other members than those that count. */
     static void compare(Membership configured, Membership counts) {
-        if (!counts.withVersion(configured.version()).equals(configured)) {
+        if (counts != configured && !counts.withVersion(configured.version()).equals(configured)) {
             LOG.warn(
                     "the members stored with this server's data count, version {}: {}. The configuration names others, version {}: {}. Members"
                             + " are changed by reconfig, not in files; for copies on other hosts see zkTool.sh members",

@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * What stands after the last valid frame of a segment. A frame that was being written when the power failed can have reached
@@ -21,18 +22,19 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
     static TailScan of(DiskVolume volume, SegmentHeader header, long start) {
         long limit = volume.length();
         byte[] chunk = new byte[(int) Math.max(0, Math.min(CHUNK_BYTES, limit - start))];
+        byte[] zeros = new byte[chunk.length];
         long nonZeroEnd = start;
         long witness = -1;
         // Chunks overlap by a frame header, so that each place is seen with its header whole.
         for (long offset = start; offset < limit; offset += CHUNK_BYTES - FrameLayout.HEADER_BYTES) {
             int count = (int) Math.min(CHUNK_BYTES, limit - offset);
             volume.getData(offset, chunk, 0, count);
-            int last = count - 1;
-            while (last >= 0 && chunk[last] == 0) {
-                last--;
-            }
-            if (last < 0) {
+            if (Arrays.equals(chunk, 0, count, zeros, 0, count)) {
                 continue;
+            }
+            int last = count - 1;
+            while (chunk[last] == 0) {
+                last--;
             }
             nonZeroEnd = offset + last + 1;
             if (witness < 0) {

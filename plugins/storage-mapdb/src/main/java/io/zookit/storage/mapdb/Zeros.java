@@ -15,7 +15,14 @@ final class Zeros {
 
     /** Fills {@code [start, end)}; does not force. */
     static void write(DiskVolume volume, long start, long end) {
-        ByteBuffer zeros = DiskBlocks.allocate((int) Math.max(0, Math.min(CHUNK_BYTES, end - start)));
+        write(volume, start, end, chunk(end - start));
+    }
+
+    private static ByteBuffer chunk(long bytes) {
+        return DiskBlocks.allocate((int) Math.max(0, Math.min(CHUNK_BYTES, bytes)));
+    }
+
+    private static void write(DiskVolume volume, long start, long end, ByteBuffer zeros) {
         for (long offset = start; offset < end; offset += zeros.limit()) {
             zeros.clear().limit((int) Math.min(zeros.capacity(), end - offset));
             volume.putData(offset, zeros);
@@ -28,8 +35,9 @@ final class Zeros {
      * @param stop asked now and then; true ends the work early
      */
     static void prefill(DiskVolume volume, long bytes, BooleanSupplier stop) {
+        ByteBuffer zeros = chunk(bytes);
         for (long offset = 0; offset < bytes && !stop.getAsBoolean(); offset += FORCE_BYTES) {
-            write(volume, offset, Math.min(bytes, offset + FORCE_BYTES));
+            write(volume, offset, Math.min(bytes, offset + FORCE_BYTES), zeros);
             volume.sync();
         }
     }
