@@ -1,8 +1,9 @@
 package io.zookit.session;
 
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> the connections
  */
-public final class SessionTable<C> {
+public final class SessionTable<C> implements Iterable<Session<C>> {
     /** In the order of ids, which is the same on every server. */
     private final Map<Long, Session<C>> sessions = new TreeMap<>();
 
@@ -58,9 +59,10 @@ public final class SessionTable<C> {
         sessions.clear();
     }
 
-    /** Walks all sessions in the order of their ids, taken as signed numbers. The action may not add or remove. */
-    public void forEach(Consumer<Session<C>> action) {
-        sessions.values().forEach(action);
+    /** Walks all sessions in the order of their ids, taken as signed numbers. None may be added or removed meanwhile. */
+    @Override
+    public Iterator<Session<C>> iterator() {
+        return Collections.unmodifiableCollection(sessions.values()).iterator();
     }
 
     /** How many sessions there are. */

@@ -221,8 +221,12 @@ public final class LearnerStep {
 
     /** The role ends. Clients that wait for a session are let go. */
     public void end(ReplyStage replies) {
-        opening.values().forEach(replies::close);
-        resuming.values().forEach(clients -> clients.forEach(client -> replies.close(client.connection())));
+        for (ClientConnection connection : opening.values()) {
+            replies.close(connection);
+        }
+        for (ArrayDeque<Resuming> clients : resuming.values()) {
+            clients.forEach(client -> replies.close(client.connection()));
+        }
         opening.clear();
         resuming.clear();
         syncs.clear();

@@ -86,7 +86,9 @@ public final class HoldStep {
     public void again(ClientConnection connection, List<Request> requests) {
         HeldRequests held = new HeldRequests();
         connection.held(held);
-        requests.forEach(request -> add(connection, held, request));
+        for (Request request : requests) {
+            add(connection, held, request);
+        }
         ready.add(connection);
     }
 

@@ -19,6 +19,7 @@ import io.zookit.tree.PendingTree;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -190,20 +191,25 @@ public final class ProposeStage {
      * @param loggedZxid the newest zxid that went to the log
      */
     public void endEpoch(long loggedZxid) {
-        proposed.removeIf(write -> write.readyZxid() > loggedZxid && isLost(write));
+        for (Iterator<InFlight> writes = proposed.iterator(); writes.hasNext(); ) {
+            InFlight write = writes.next();
+            if (write.readyZxid() > loggedZxid) {
+                writes.remove();
+                lose(write);
+            }
+        }
         lastZxid = loggedZxid;
         state.pending().clear();
     }
 
     /** From now on it is like one that another server is to decide, and has not. */
-    private boolean isLost(InFlight write) {
+    private void lose(InFlight write) {
         write.lost();
         ClientConnection connection = write.connection();
         if (connection != null) {
             connection.away().add(write);
             away++;
         }
-        return true;
     }
 
     /** The state was built anew, and nothing is in flight. */

@@ -20,8 +20,6 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.session.SessionExpiry;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -183,9 +181,9 @@ public final class LocalSessionStep {
 
     /** The role or the mode ends, and all local sessions with it. The caller lets the clients go. */
     void end() {
-        List<Session<ClientConnection>> sessions = new ArrayList<>();
-        state.localSessions().forEach(sessions::add);
-        sessions.forEach(session -> expiry.remove(session.id()));
+        for (Session<ClientConnection> session : state.localSessions()) {
+            expiry.remove(session.id());
+        }
         state.localSessions().clear();
     }
 }

@@ -92,7 +92,9 @@ public final class SessionStep {
     /** The server leads: every recovered session gets its full timeout, and ephemerals without a session go. */
     public void begin(long millis) {
         nowMillis = millis;
-        state.sessions().forEach(session -> expiry.touch(session.id(), session.timeoutMillis(), millis));
+        for (Session<ClientConnection> session : state.sessions()) {
+            expiry.touch(session.id(), session.timeoutMillis(), millis);
+        }
         int ttlOwners = 0;
         for (long owner : state.tree().ephemeralsBySession().keySet()) {
             if (EphemeralOwner.isTtl(owner)) {
@@ -111,12 +113,14 @@ public final class SessionStep {
     public void end() {
         expired.clear();
         localSessions.end();
-        late.values().forEach(connections -> connections.forEach(replies::close));
+        for (List<ClientConnection> connections : late.values()) {
+            connections.forEach(replies::close);
+        }
         late.clear();
-        state.sessions().forEach(session -> {
+        for (Session<ClientConnection> session : state.sessions()) {
             expiry.remove(session.id());
             session.stayOpen();
-        });
+        }
     }
 
     /**

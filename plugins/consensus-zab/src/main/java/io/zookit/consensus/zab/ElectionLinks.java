@@ -288,11 +288,12 @@ final class ElectionLinks {
                 link.close();
                 return;
             }
+            Runnable end = () -> ended(link);
             try {
                 threads.start("election-write-" + serverId, link::write);
                 threads.start("election-read-" + serverId, () -> {
                     link.read(vote -> loop.submit(() -> arrived(link, vote)));
-                    loop.submit(() -> ended(link));
+                    loop.submit(end);
                 });
             } catch (OutOfMemoryError noThread) {
                 LOG.warn("the election link with server {} is closed: {}", serverId, noThread.getMessage());
@@ -325,9 +326,13 @@ final class ElectionLinks {
     /** Closes every link. The loop has ended. */
     void close() {
         closed = true;
-        dialing.values().forEach(Dial::close);
+        for (Dial dial : dialing.values()) {
+            dial.close();
+        }
         strangers.close();
         dialed.close();
-        links.values().forEach(ElectionLink::close);
+        for (ElectionLink link : links.values()) {
+            link.close();
+        }
     }
 }

@@ -48,7 +48,9 @@ final class Newcomers {
     /** Closes all there are, and each that comes. */
     synchronized void close() {
         closed = true;
-        sockets.forEach(Sockets::close);
+        for (Socket socket : sockets) {
+            Sockets.close(socket);
+        }
         sockets.clear();
     }
 }

@@ -107,6 +107,8 @@ final class PortListeners {
 
     synchronized void close() {
         closed = true;
-        open.values().forEach(PortListener::close);
+        for (PortListener listener : open.values()) {
+            listener.close();
+        }
     }
 }

@@ -222,7 +222,9 @@ final class QuorumLink implements TransferLink {
 
     private synchronized void endTakers() {
         readerEnded = true;
-        takers.forEach(Incoming::abandoned);
+        for (Incoming taker : takers) {
+            taker.abandoned();
+        }
         takers.clear();
     }
 

@@ -233,11 +233,12 @@ final class QuorumLinks {
             stream.close();
             return false;
         }
+        Runnable end = () -> ended(link);
         try {
             threads.start("quorum-write", link::write);
             threads.start("quorum-read", () -> {
                 link.read(packets -> loop.add(() -> arrived(link, packets)), loop::work);
-                loop.submit(() -> ended(link));
+                loop.submit(end);
             });
         } catch (OutOfMemoryError noThread) {
             LOG.warn("the link with {} is closed: {}", stream.peer(), noThread.getMessage());
@@ -311,10 +312,14 @@ final class QuorumLinks {
     /** Closes every link. The loop has ended. */
     void close() {
         closed = true;
+        // First, since the learners look for another leader as soon as they notice.
+        for (QuorumLink link : links.values()) {
+            link.close();
+        }
         dialing.values().forEach(Dial::close);
         newcomers.close();
         arriving.forEach(Sockets::close);
-        links.values().forEach(QuorumLink::close);
+
         ending.keySet().forEach(QuorumLink::close);
     }
 }

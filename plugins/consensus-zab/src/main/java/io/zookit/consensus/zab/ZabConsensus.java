@@ -232,7 +232,9 @@ final class ZabConsensus implements EnsembleConsensus {
         private void prepare() {
             try {
                 threads.startLoose(
-                        "classes", () -> LaterClasses.load(ZabNode.class, EnsembleMember.class, ZabConsensus.class));
+                        "classes",
+                        () -> LaterClasses.load(
+                                ZabNode.class, EnsembleMember.class, ZabConsensus.class, QuorumMessage.class));
             } catch (OutOfMemoryError noThread) {
                 LOG.debug("no thread prepares this member for the loss of its leader", noThread);
             }
