@@ -170,6 +170,8 @@ build_java_command() {
     "-XX:Tier4MinInvocationThreshold=6000"
     "-XX:Tier4CompileThreshold=150000"
     "-XX:Tier4BackEdgeThreshold=400000"
+    # An object lives for one request or for long. By default the collector copies the second kind up to 15 times, while clients wait.
+    "-XX:MaxTenuringThreshold=1"
     # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
     "-XX:MaxHeapFreeRatio=100"
     "-XX:+HeapDumpOnOutOfMemoryError"
