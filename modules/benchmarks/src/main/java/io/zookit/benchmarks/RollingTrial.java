@@ -19,7 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
 final class RollingTrial {
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 200;
-    private static final long THINK_MILLIS = 100;
+    /**
+     * A client writes again after a random time of up to this. With a fixed time, all clients that have waited for the same election would
+     * write in step from then on, and the time in which none of them writes would count as a pause.
+     */
+    private static final int THINK_MILLIS_MAX = 200;
+
     private static final int RETRY_MILLIS_MAX = 1_000;
     private static final long SETTLE_MILLIS = 2_000;
     /** A pod comes back after a second or more, on a machine of its own. Here its start would take the processors from the clients. */
@@ -180,7 +185,7 @@ final class RollingTrial {
             while (!over.get()) {
                 socket.set(LoadPaths.ROOT);
                 pauses.acknowledged(System.nanoTime());
-                pause(THINK_MILLIS);
+                pause(chance.nextInt(THINK_MILLIS_MAX));
             }
         }
 
