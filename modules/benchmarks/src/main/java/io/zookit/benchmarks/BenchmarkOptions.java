@@ -38,7 +38,10 @@ record BenchmarkOptions(
                                    minutes
               --failover           how long three servers are without writes when their leader is killed, and until that server serves again
               --rolling            pauses of writes, and sessions lost, when three servers with 200 clients are restarted one after the other
-              --memory             live heap per znode, restart after a kill, latency while snapshots are taken
+              --memory             live heap per znode, restart after a kill
+              --snapshots          sets while snapshots follow each other, beside those of a server that takes none
+              --start              from the launch of a server to its first acknowledged write, with and without an archive of classes
+              --comeback           how long it takes until all clients of a killed leader are served by the other two servers
               --sessions           processor time of opening and closing sessions and of watch events, heap of idle sessions
               --growth             processor time of requests with more and more znodes, children, sessions and watches (zookit only, unless
                                    --servers); --chart FILE.svg draws it
@@ -48,10 +51,10 @@ record BenchmarkOptions(
               --only LIST          scenarios, such as get-100,set-1k,create-100,sequential-100,mixed-100,multi-100,set-100-1x1 (bytes,
                                    connections x in flight); --all has its own
               --rounds N           rounds each server takes part in (3)
-              --seconds N          length of one measured window (4; with --memory, --sessions and --profile 20)
+              --seconds N          length of one measured window (4; with --snapshots, --sessions and --profile 20)
               --servers LIST       of zookit, apache and those of --server (zookit,apache)
               --server NAME=CMD    a further server; {config} and {directory} are filled in, and CMD must exec the server
-              --znodes N           the most znodes loaded by --memory and --growth (1000000)
+              --znodes N           the most znodes loaded by --memory, --snapshots and --growth (1000000)
               --java "OPTIONS"     the same options for every server (-Xmx2g -XX:+UseG1GC)
               --directory DIR      whose disk to use (target/servers)
               --build              build the distribution even when there is one
@@ -72,6 +75,9 @@ record BenchmarkOptions(
         FAILOVER,
         ROLLING,
         MEMORY,
+        SNAPSHOTS,
+        START,
+        COMEBACK,
         SESSIONS,
         GROWTH,
         PROFILE,
@@ -110,6 +116,9 @@ record BenchmarkOptions(
                 case "--failover" -> mode = Mode.FAILOVER;
                 case "--rolling" -> mode = Mode.ROLLING;
                 case "--memory" -> mode = Mode.MEMORY;
+                case "--snapshots" -> mode = Mode.SNAPSHOTS;
+                case "--start" -> mode = Mode.START;
+                case "--comeback" -> mode = Mode.COMEBACK;
                 case "--sessions" -> mode = Mode.SESSIONS;
                 case "--growth" -> mode = Mode.GROWTH;
                 case "--profile" -> mode = Mode.PROFILE;

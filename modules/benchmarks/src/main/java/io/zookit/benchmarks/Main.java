@@ -34,6 +34,9 @@ final class Main {
                     case FAILOVER -> new FailoverTrial(options, System.err).run();
                     case ROLLING -> new RollingTrial(options, System.err).run();
                     case MEMORY -> new MemoryTrial(options, java, System.err).run();
+                    case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
+                    case START -> new StartTrial(options, System.err).run();
+                    case COMEBACK -> new ComebackTrial(options, System.err).run();
                     case SESSIONS -> new SessionTrial(options, java, System.err).run();
                     case GROWTH -> new GrowthTrial(options, System.err).run();
                     case PROFILE -> new ProfileTrial(options, java, servers(options, 1), System.err).run();

@@ -5,33 +5,24 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What many znodes cost, one server after the other: live heap, the way back after a crash, and the longest wait of a writer while
- * snapshots are taken.
+ * What many znodes cost, one server after the other: live heap, and the way back after a crash.
  */
 final class MemoryTrial {
     private static final Scenario LOADED = Scenario.parse("set-100");
-    private static final Scenario DURING_SNAPSHOTS = Scenario.parse("set-100-8x4");
-
-    /** So few that a snapshot follows the other. */
-    private static final String SNAP_COUNT = "20000";
 
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
     private static final String HEADER = """
-            | server | znodes | live heap, bytes per znode | resident MB | restart s | restart CPU s | snapshots | worst set ms | p99.9 ms | set/s |
-            |---|---:|---:|---:|---:|---:|---:|---:|---:|---:|
+            | server | znodes | live heap, bytes per znode | resident MB | restart s | restart CPU s |
+            |---|---:|---:|---:|---:|---:|
             """;
-    private static final String ROW = "| %s | %,d | %,.0f | %s | %.2f | %.2f | %d | %.1f | %.1f | %,.0f |%n";
+    private static final String ROW = "| %s | %,d | %,.0f | %s | %.2f | %.2f |%n";
     private static final String LEGEND = """
             live heap: after two full collections, less that of the empty server. restart: after kill -9, until the last znode is found.
-            snapshots: finished during the sets; without one the figures right of it mean nothing.
             """;
 
     private final BenchmarkOptions options;
@@ -60,15 +51,7 @@ final class MemoryTrial {
     private String row(ServerCommand command, ServerSite site) throws IOException, InterruptedException {
         Loaded loaded = load(command, site);
         Restart restart = restart(command, site);
-        site.configure(Map.of("snapCount", SNAP_COUNT));
-        Set<String> before = site.snapshots();
-        LoadResult sets;
-        try (ServerProcess server = ServerProcess.start(command, site)) {
-            sets = server.under(() -> LoadDriver.measure(plan(server, DURING_SNAPSHOTS)));
-        }
-        Set<String> taken = new HashSet<>(site.snapshots());
-        taken.removeAll(before);
-        progress.printf("%s: %s%n", command.name(), sets);
+
         int znodes = znodesPerConnection * LOADED.connections();
         return ROW.formatted(
                 command.name(),
@@ -76,18 +59,14 @@ final class MemoryTrial {
                 (double) loaded.heapBytes / znodes,
                 loaded.residentMegabytes,
                 restart.seconds,
-                restart.cpuSeconds,
-                taken.size(),
-                sets.worstMicros() / 1_000,
-                sets.p999Micros() / 1_000,
-                sets.throughput());
+                restart.cpuSeconds);
     }
 
     private Loaded load(ServerCommand command, ServerSite site) throws IOException, InterruptedException {
         ServerProcess server = ServerProcess.start(command, site);
         try {
             long empty = LiveHeap.bytes(server, java);
-            server.under(() -> LoadDriver.load(plan(server, LOADED)));
+            server.under(() -> LoadDriver.load(plan(server)));
             Loaded loaded = new Loaded(LiveHeap.bytes(server, java) - empty, residentMegabytes(server));
             progress.printf("%s: empty heap %,d bytes; %s%n", command.name(), empty, loaded);
             return loaded;
@@ -110,15 +89,9 @@ final class MemoryTrial {
         }
     }
 
-    private LoadPlan plan(ServerProcess server, Scenario scenario) {
+    private LoadPlan plan(ServerProcess server) {
         return new LoadPlan(
-                server.addresses(),
-                server.processes(),
-                scenario,
-                0,
-                znodesPerConnection,
-                Duration.ofSeconds(3),
-                options.measured());
+                server.addresses(), server.processes(), LOADED, 0, znodesPerConnection, Duration.ZERO, Duration.ZERO);
     }
 
     /** The whole process, so that nothing hides beside the heap; "-" where the system does not tell. */

@@ -57,6 +57,13 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
         return new ServerCommand(ZOOKIT, List.of(script, "start-foreground", "{config}"), environment);
     }
 
+    /** The same command with one more variable, under another name. */
+    ServerCommand with(String otherName, String variable, String value) {
+        Map<String, String> more = new LinkedHashMap<>(environment);
+        more.put(variable, value);
+        return new ServerCommand(otherName, words, more);
+    }
+
     /** The process, not started yet, for a site. */
     ProcessBuilder at(ServerSite site) {
         ProcessBuilder builder = new ProcessBuilder(
