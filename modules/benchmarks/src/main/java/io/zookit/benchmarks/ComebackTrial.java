@@ -3,6 +3,7 @@ package io.zookit.benchmarks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,9 @@ final class ComebackTrial {
     private static final int MEMBERS = 3;
     private static final int THREADS = 20;
     private static final int CLIENTS_PER_THREAD = 100;
+    /** Sessions come and go at all servers for so long before. */
+    private static final Duration WARM_UP = Duration.ofSeconds(20);
+
     private static final long SETTLE_MILLIS = 3_000;
     private static final long RETRY_MILLIS = 5;
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -37,6 +41,7 @@ final class ComebackTrial {
         for (int round = 1; round <= options.rounds(); round++) {
             for (ServerCommand command : options.servers()) {
                 try (ServerGroup group = ServerGroup.start(command, options.directory(), MEMBERS)) {
+                    MeasuredLoad.sessions().on(group, WARM_UP);
                     long millis = comebackMillis(group);
                     table.add(command.name(), millis);
                     progress.printf("round %d, %s: %d ms%n", round, command.name(), millis);
