@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The changes that a recovery makes to its tree, done in order. The first ones are done at once. With much data a second thread does the rest,
@@ -23,18 +24,19 @@ final class TreeWork implements AutoCloseable {
     /** How far the caller may be ahead. */
     private static final int BATCHES_MAX = 8;
 
-    private final ThreadFactory threads;
+    /** Makes its thread for the first batch. */
+    private final ExecutorService thread;
     /** Oldest first. Each one runs only if those before it have succeeded. */
     private final ArrayDeque<CompletableFuture<Void>> given = new ArrayDeque<>();
 
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
-    private @Nullable ExecutorService thread;
+
     private List<Runnable> batch = new ArrayList<>();
     private long batchBytes;
     private int doneAtOnce;
 
     TreeWork(ThreadFactory threads) {
-        this.threads = threads;
+        this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     }
 
     /**
@@ -56,16 +58,23 @@ final class TreeWork implements AutoCloseable {
     }
 
     private void giveBatch() {
-        if (thread == null) {
-            thread = Executors.newSingleThreadExecutor(threads);
-        }
+
         List<Runnable> full = batch;
         batch = new ArrayList<>(BATCH_CHANGES_MAX);
         batchBytes = 0;
-        newest = newest.thenRunAsync(() -> full.forEach(Runnable::run), thread);
+        newest = newest.thenRunAsync(() -> full.forEach(Runnable::run), this::execute);
         given.add(newest);
         if (given.size() > BATCHES_MAX) {
             await(given.remove());
+        }
+    }
+
+    private void execute(Runnable work) {
+        try {
+            thread.execute(work);
+        } catch (OutOfMemoryError noThread) {
+            // The second thread only makes it faster.
+            work.run();
         }
     }
 
@@ -90,10 +99,10 @@ final class TreeWork implements AutoCloseable {
     /** Ends the second thread. It touches the tree no more when this returns. */
     @Override
     public void close() {
-        if (thread != null) {
-            // A failure was thrown by add or finish, or the caller gives the tree up for a failure of its own.
-            newest.exceptionally(known -> null).join();
-            thread.shutdown();
+        if (!newest.isDone()) {
+            // The caller gives the tree up for a failure of its own.
+            newest.exceptionally(further -> null).join();
         }
+        thread.shutdown();
     }
 }

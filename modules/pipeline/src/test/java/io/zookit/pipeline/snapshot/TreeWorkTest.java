@@ -50,6 +50,18 @@ class TreeWorkTest {
         threads.get(0).join();
     }
 
+    @Test
+    void theCallerDoesAllWhenTheSystemHasNoThreadLeft() {
+        try (TreeWork work = new TreeWork(task -> {
+            throw new OutOfMemoryError("unable to create native thread");
+        })) {
+            IntStream.range(0, MANY).forEach(number -> work.add(() -> done.add(number), 100));
+            work.finish();
+        }
+
+        assertEquals(IntStream.range(0, MANY).boxed().toList(), done);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, TreeWork.CHANGES_AT_ONCE, MANY - 2_000, MANY - 1})
     void aFailureReachesTheCallerAndNothingIsDoneAfterIt(int failing) {
