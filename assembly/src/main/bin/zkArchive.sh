@@ -43,9 +43,16 @@ sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureCli
 printf '\n%s\n' "dataDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
 # An ensemble of one member needs the classes of a standalone server, and those of members too. It serves without its ports for other members,
 # so they may be taken. Plugins that were chosen for a standalone server need not work in an ensemble.
-members="$(property 'server\.[0-9]+')$(property dynamicConfigFile)"
-chosen="$(property 'plugin\.consensus')$(property 'plugin\.storage')"
-if [ -d "$ZOOPLUGINDIR/consensus-zab" ] && { [ -n "$members" ] || [ -z "$chosen" ]; }; then
+may_be_member() {
+  [ -d "$ZOOPLUGINDIR/consensus-zab" ] || return 1
+  # Members that are named in another form than those taken out above would take this server for one of them.
+  local named
+  named="$({ tr -d '\000' < "$work/zoo.cfg" && echo "$SERVER_JVMFLAGS ${JVMFLAGS:-}"; } |
+    LC_ALL=C grep -aciE '^[^#]*(server\.[0-9]|dynamicConfigFile|consensus\.zab\.)')"
+  [ "$named" = 0 ] || return 1
+  [ -n "$(property 'server\.[0-9]+')$(property dynamicConfigFile)" ] || [ -z "$(property 'plugin\.consensus')$(property 'plugin\.storage')" ]
+}
+if may_be_member; then
   mkdir "$work/data"
   echo 1 > "$work/data/myid"
   : > "$work/data/initialize"
