@@ -170,13 +170,15 @@ build_java_command() {
     "-XX:Tier4MinInvocationThreshold=6000"
     "-XX:Tier4CompileThreshold=150000"
     "-XX:Tier4BackEdgeThreshold=400000"
-    # An object lives for one request or for long. By default the collector copies the second kind up to 15 times, while clients wait.
-    "-XX:MaxTenuringThreshold=1"
     # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
     "-XX:MaxHeapFreeRatio=100"
     "-XX:+HeapDumpOnOutOfMemoryError"
     "-XX:OnOutOfMemoryError=kill -9 %p"
   )
+  if [[ "${user_flags[*]}" != *TenuringThreshold* ]]; then
+    # An object lives for one request or for long. By default the collector copies the second kind up to 15 times, while clients wait.
+    java_command+=("-XX:MaxTenuringThreshold=1")
+  fi
   if [ -f "$ZOOKEEPER_PREFIX/classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
     # Made by zkArchive.sh. Java checks whether it fits; after a move, or with another Java, it takes what it can and is silent.
     java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
