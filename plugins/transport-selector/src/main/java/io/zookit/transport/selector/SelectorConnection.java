@@ -225,7 +225,18 @@ final class SelectorConnection implements Connection {
                 pipelineFailed(failure);
             }
         }
-        left = bytes.hasRemaining() ? copyOf(bytes) : null;
+        keep(bytes.hasRemaining() ? copyOf(bytes) : null);
+    }
+
+    private void keep(@Nullable ByteBuffer bytes) {
+        int before = keptBytes();
+        left = bytes;
+        loop.keeps(keptBytes() - before);
+    }
+
+    /** The memory behind what the receiver has not taken yet. */
+    int keptBytes() {
+        return left == null ? 0 : left.capacity();
     }
 
     private static ByteBuffer copyOf(ByteBuffer bytes) {
@@ -354,7 +365,7 @@ final class SelectorConnection implements Connection {
 
     /** Takes the next step of closing. Called again whenever something has changed. */
     private void finish() throws IOException {
-        left = null;
+        keep(null);
         boolean allWritten = pendingBytes == 0;
         // Where nothing was ever sent, nothing can be lost: a client that is refused keeps no socket here.
         if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
@@ -386,6 +397,7 @@ final class SelectorConnection implements Connection {
         }
         gone = true;
         closing = true;
+        keep(null);
         boolean complete;
         synchronized (outgoing) {
             complete = pendingBytes == 0;

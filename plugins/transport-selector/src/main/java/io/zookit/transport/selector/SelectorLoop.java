@@ -10,6 +10,8 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
@@ -51,6 +53,9 @@ final class SelectorLoop implements Executor {
 
     private final List<SelectorConnection> touched = new ArrayList<>();
     private @Nullable Listening listening;
+    /** What all connections keep of requests. */
+    private long keptBytes;
+
     private long acceptAgainNanos;
     private boolean acceptPauses;
     private boolean refusalTold;
@@ -179,6 +184,25 @@ final class SelectorLoop implements Executor {
         ending.add(connection);
     }
 
+    /** A connection keeps more of its requests, or less when negative. */
+    void keeps(int moreBytes) {
+        keptBytes += moreBytes;
+    }
+
+    /** Closes the connections that keep most, so that clients with short requests go on. */
+    private void boundKeptBytes() {
+        while (keptBytes > settings.partialRequestBytes()) {
+            SelectorConnection largest =
+                    Collections.max(connections, Comparator.comparingInt(SelectorConnection::keptBytes));
+            LOG.warn(
+                    "Closing the connection from {}: requests that have arrived in part take more than {} bytes"
+                            + " (transport.selector.partialRequestBytes), and it has most of them",
+                    largest.peer().remoteAddress(),
+                    settings.partialRequestBytes());
+            largest.cut();
+        }
+    }
+
     void gone(SelectorConnection connection) {
         connections.remove(connection);
         ending.remove(connection);
@@ -263,6 +287,7 @@ final class SelectorLoop implements Executor {
     private void ready(SelectionKey key) {
         if (key.attachment() instanceof SelectorConnection connection) {
             connection.ready(receiveBuffer.clear());
+            boundKeptBytes();
         } else if (listening != null) {
             accept(listening);
         }

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param tcpKeepAlive whether the system probes silent connections
  * @param closeTimeoutMillis how long a closing connection, or the whole transport, waits for the other end
+ * @param partialRequestBytes what all connections together may keep of requests that the pipeline has not taken
  */
-record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis) {
+record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis, long partialRequestBytes) {
     static final List<Setting> DECLARED = List.of(
             new Setting(
                     "tcpKeepAlive",
@@ -21,9 +22,18 @@ record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis) {
                     "closeTimeoutMillis",
                     "5000",
                     "Milliseconds a closing connection waits for a client that does not take its last bytes.",
-                    List.of("nio.shutdownTimeout")));
+                    List.of("nio.shutdownTimeout")),
+            new Setting(
+                    "partialRequestBytes",
+                    "0",
+                    "Bytes of requests that have arrived in part, for all clients together, above which the connection with"
+                            + " most of them is closed; 0 for a quarter of the heap."));
 
     static SelectorSettings read(Settings settings) {
-        return new SelectorSettings(settings.flag("tcpKeepAlive"), settings.number("closeTimeoutMillis", 0, 3_600_000));
+        long partial = settings.number("partialRequestBytes", 0, Long.MAX_VALUE);
+        return new SelectorSettings(
+                settings.flag("tcpKeepAlive"),
+                settings.number("closeTimeoutMillis", 0, 3_600_000),
+                partial == 0 ? Runtime.getRuntime().maxMemory() / 4 : partial);
     }
 }

@@ -1,0 +1,69 @@
+package io.zookit.transport.selector;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.spi.transport.Connection;
+import io.zookit.spi.transport.ConnectionHandler;
+import io.zookit.spi.transport.Transport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
+
+class PartialRequestsTest {
+    private static final int REQUEST_BYTES = 1_000;
+    private static final int ANSWER = 7;
+    private static final int PATIENCE_MILLIS = 60_000;
+
+    @Test
+    void aboveTheLimitTheConnectionThatKeepsMostIsClosedAndOthersGoOn() throws IOException {
+        try (Transport transport = new SelectorTransport(new SelectorSettings(false, 50, REQUEST_BYTES), Thread::new)) {
+            InetSocketAddress address =
+                    transport.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), -1, new Answering());
+            try (Socket large = connect(address);
+                    Socket small = connect(address)) {
+                large.getOutputStream().write(new byte[900]);
+                small.getOutputStream().write(new byte[101]);
+                assertEquals(-1, large.getInputStream().read());
+
+                // Each leaves a part again, and together they are far above the limit.
+                for (int request = 0; request < 20; request++) {
+                    small.getOutputStream().write(new byte[REQUEST_BYTES]);
+                    assertEquals(ANSWER, small.getInputStream().read());
+                }
+            }
+        }
+    }
+
+    private static Socket connect(InetSocketAddress address) throws IOException {
+        Socket socket = new Socket(address.getAddress(), address.getPort());
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        return socket;
+    }
+
+    /** Takes whole requests, and answers each with one byte. */
+    private static final class Answering implements ConnectionHandler {
+        @Override
+        public ByteReceiver opened(Connection connection) {
+            return new ByteReceiver() {
+                @Override
+                public boolean received(ByteBuffer bytes) {
+                    while (bytes.remaining() >= REQUEST_BYTES) {
+                        bytes.position(bytes.position() + REQUEST_BYTES);
+                        connection.send(ByteBuffer.wrap(new byte[] {ANSWER}));
+                    }
+                    return true;
+                }
+
+                @Override
+                public void closed() {}
+            };
+        }
+
+        @Override
+        public void batchEnded() {}
+    }
+}
