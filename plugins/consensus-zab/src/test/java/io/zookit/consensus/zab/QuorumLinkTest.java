@@ -83,14 +83,14 @@ class QuorumLinkTest {
             LinkedBlockingQueue<ArrivedPackets> arrived = new LinkedBlockingQueue<>();
             JuteWriter bytes = new JuteWriter(100);
             QuorumCodec.write(bytes, new QuorumMessage.Commit(1));
-            QuorumCodec.write(bytes, new QuorumMessage.Commit(2));
+            QuorumCodec.write(bytes, new QuorumMessage.Ping(2));
             bytes.writeInt(3);
             bytes.writeLong(3);
             bytes.writeInt(-2);
             leader.getOutputStream().write(bytes.toByteArray());
             link.read(arrived::add, () -> {});
             assertEquals(
-                    List.of(new QuorumMessage.Commit(1), new QuorumMessage.Commit(2)),
+                    List.of(new QuorumMessage.Commit(1), new QuorumMessage.Ping(2)),
                     arrived.stream()
                             .flatMap(packets -> packets.messages().stream())
                             .toList());
