@@ -28,13 +28,8 @@ final class PeerThreads {
     }
 
     private Thread start(Set<Thread> threads, String role, Runnable work) {
-        Thread thread = factories.apply(role).newThread(() -> {
-            try {
-                work.run();
-            } finally {
-                threads.remove(Thread.currentThread());
-            }
-        });
+        forgetEnded(threads);
+        Thread thread = factories.apply(role).newThread(work);
         threads.add(thread);
         boolean started = false;
         try {
@@ -65,6 +60,7 @@ final class PeerThreads {
             for (Thread thread : running) {
                 interrupted |= !joined(thread, 0);
             }
+            forgetEnded(running);
         }
         for (Thread thread : loose) {
             interrupted |= !joined(thread, LOOSE_MILLIS);
@@ -72,6 +68,11 @@ final class PeerThreads {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A thread cannot take itself out: it would live on for a moment, and the end would not wait for it. */
+    private static void forgetEnded(Set<Thread> threads) {
+        threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED && !thread.isAlive());
     }
 
     private static boolean joined(Thread thread, long millis) {

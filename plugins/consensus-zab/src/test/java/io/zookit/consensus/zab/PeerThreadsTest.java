@@ -1,9 +1,11 @@
 package io.zookit.consensus.zab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,5 +30,24 @@ class PeerThreadsTest {
         assertThrows(OutOfMemoryError.class, () -> threads.start("reader", () -> {}));
         assertThrows(OutOfMemoryError.class, () -> threads.startLoose("dial", () -> {}));
         threads.join();
+    }
+
+    @Test
+    void theEndWaitsForAThreadWhoseWorkIsDoneAndThatStillLives() {
+        Thread ending = Thread.currentThread();
+        AtomicBoolean done = new AtomicBoolean();
+        PeerThreads threads = new PeerThreads(role -> work -> new Thread(() -> {
+            work.run();
+            done.set(true);
+            while (ending.isAlive() && ending.getState() != Thread.State.WAITING) {
+                Thread.yield();
+            }
+        }));
+        Thread late = threads.start("dial", () -> {});
+        while (!done.get()) {
+            Thread.yield();
+        }
+        threads.join();
+        assertFalse(late.isAlive());
     }
 }
