@@ -75,7 +75,7 @@ final class ComebackTrial {
             InetSocketAddress server = servers.get(work.size() % servers.size());
             work.add(() -> clients.connect(server));
         }
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "clients"));
         try {
             for (Future<Clients> done : threads.invokeAll(work)) {
                 done.get();

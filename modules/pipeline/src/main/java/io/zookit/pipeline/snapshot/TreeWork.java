@@ -58,7 +58,6 @@ final class TreeWork implements AutoCloseable {
     }
 
     private void giveBatch() {
-
         List<Runnable> full = batch;
         batch = new ArrayList<>(BATCH_CHANGES_MAX);
         batchBytes = 0;
