@@ -64,6 +64,8 @@ final class Call<T> {
 
     /** The number of this request on its connection. */
     int xid;
+    /** When the request was put into the output buffer of that connection. */
+    long sentAt;
     /** When the client gives up waiting for a connection; set when the I/O thread takes the call. */
     long patienceEnds;
     /** How many connections have ended while this was the first request without an answer. */

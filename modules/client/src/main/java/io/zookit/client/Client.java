@@ -129,11 +129,14 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Whether the session lives for certain, and what it holds with it: a server serves it, and has said something within two thirds of its timeout.
-     * A process that stood still for longer finds out by this, before it hears of anything.
+     * Returns whether the session, and with it every ephemeral znode it owns, cannot have expired. That is the case while the client is connected
+     * and less than two thirds of the session timeout have passed since it <em>sent</em> the last request that a server acknowledged. The result is
+     * false after a long process pause, after packet loss in either direction, and as soon as {@link #close} is called. It becomes true again when
+     * a server acknowledges a newer request.
      *
-     * <p>A server that has lost its leader without a word answers until {@code syncLimit} ticks are over. With a session timeout below that, the leader may
-     * have ended the session by then.
+     * <p>With Zookit servers this holds for every session timeout. Apache ZooKeeper servers keep responding for {@code syncLimit} ticks after they
+     * lose contact with the leader, so they need a timeout of at least 1.5 * ({@code syncLimit} + 1) ticks, and further limits apply: see
+     * "Session certainty" in {@code docs/java-client.md}.
      */
     public boolean isSessionCertain() {
         return session.isCertain(SocketDriver.now());
@@ -339,6 +342,7 @@ public final class Client implements AutoCloseable {
     /** Ends the session, and its ephemeral znodes with it. Waits for a server to say so, five seconds at most. */
     @Override
     public void close() {
+        session.releaseLease();
         Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], answer -> true);
         driver.execute(() -> session.close(call, CLOSE_PATIENCE_MILLIS, SocketDriver.now()));
         try {

@@ -50,8 +50,8 @@ final class ClientSession {
     private final Consumer<String> troubleListener;
 
     private final SessionLife life;
-    private final Pulse pulse;
-    private final Frames frames;
+    private final SessionTimers timers;
+    private final Frames frames = new Frames();
     private final Heartbeats heartbeats;
     private final Watchers watchers;
     private final Exchange exchange;
@@ -61,6 +61,7 @@ final class ClientSession {
     private final Position position = new Position();
 
     private Link link = Link.DOWN;
+    private long connectSentAt;
     private long closeEnds = NEVER;
     private @Nullable Proof proof;
     private LongConsumer lossListener = settled -> {};
@@ -72,11 +73,10 @@ final class ClientSession {
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
         this.life = new SessionLife(callbacks, options.stateListener());
-        this.pulse = new Pulse(wantedTimeout);
-        this.frames = new Frames(pulse);
-        this.heartbeats = new Heartbeats(frames);
+        this.timers = new SessionTimers(wantedTimeout);
+        this.heartbeats = new Heartbeats(frames, timers);
         this.watchers = new Watchers(servers, callbacks);
-        this.exchange = new Exchange(watchers, ticket, frames, heartbeats, life, callbacks, wantedTimeout);
+        this.exchange = new Exchange(watchers, ticket, frames, heartbeats, timers, life, callbacks, wantedTimeout);
     }
 
     /** Without any patience a client would give up each request before it has a server. */
@@ -103,9 +103,15 @@ final class ClientSession {
         return life.state();
     }
 
-    /** Whether the session lives for certain. Any thread. */
+    /** Whether the session is connected to a quorum and its lease is valid. Thread-safe. */
     boolean isCertain(long now) {
-        return life.state() == SessionState.CONNECTED && pulse.isCertain(now);
+        // The lease is read first, so one that a read-only server renewed is never paired with an earlier CONNECTED.
+        return timers.isLeaseValid(now) && life.state() == SessionState.CONNECTED;
+    }
+
+    /** Makes {@link #isCertain} false permanently. Thread-safe. */
+    void releaseLease() {
+        timers.releaseLease();
     }
 
     /** Any thread; 0 before the first server has answered. */
@@ -138,7 +144,7 @@ final class ClientSession {
         call.patienceEnds = now + wantedTimeout;
         credentials.add(scheme, secret, call);
         if (link == Link.UP) {
-            frames.write(Xid.AUTH, OpCode.AUTH, credentials.tellLast(), now);
+            frames.write(Xid.AUTH, OpCode.AUTH, credentials.tellLast());
         }
     }
 
@@ -148,6 +154,7 @@ final class ClientSession {
      * @param patience how long to look for a server that is to hear of it
      */
     void close(Call<Boolean> call, long patience, long now) {
+        releaseLease();
         if (!life.isOver() && ticket.id() == 0) {
             end(SessionState.CLOSED);
         } else {
@@ -164,11 +171,11 @@ final class ClientSession {
     void connected(long now, @Nullable Login login) {
         link = Link.GREETING;
         proof = login == null ? null : new Proof(login);
-        pulse.connected(now);
+        timers.connected(now);
         heartbeats.restart();
         frames.out().clear();
         ticket.write(frames.out(), position.seen(), wantedTimeout, readOnlyAccepted);
-        pulse.told(now);
+        connectSentAt = now;
     }
 
     /** Whether a server serves the session. */
@@ -210,7 +217,7 @@ final class ClientSession {
      * @throws WireFormatException when it is none of the protocol: the connection is of no use
      */
     void received(JuteReader frame, long now) {
-        pulse.heard(now);
+        timers.received(now);
         if (link == Link.GREETING) {
             greeted(frame, now);
             return;
@@ -223,8 +230,11 @@ final class ClientSession {
         long zxid = frame.readLong();
         int error = frame.readInt();
         position.answered(xid, zxid);
+        if (error == ErrorCode.SESSION_EXPIRED.code() || error == ErrorCode.SESSION_MOVED.code()) {
+            timers.suspendLease();
+        }
         switch (xid) {
-            case Xid.PING -> exchange.pinged(now);
+            case Xid.PING -> exchange.pinged(error == 0, now);
             case Xid.SET_WATCHES -> {
                 if (error != 0) {
                     callbacks.warn("The server has not set all watches again after a reconnect: " + codeOf(error));
@@ -242,7 +252,7 @@ final class ClientSession {
 
     /** Nothing is read at the moment, because callers and watchers are behind: the server is not silent. */
     void deaf(long now) {
-        pulse.deaf(now);
+        timers.received(now);
     }
 
     /**
@@ -262,15 +272,15 @@ final class ClientSession {
             for (Call<?> call : impatient) {
                 callbacks.later(call.failed(ErrorCode.CONNECTION_LOSS, false, troubles.text(servers)));
             }
-            if (ticket.isKnownToAll() && now >= pulse.sessionOver()) {
+            if (ticket.isKnownToAll() && now >= timers.expiryDeadline()) {
                 end(SessionState.EXPIRED);
             }
             return null;
         }
-        if (now >= pulse.serverGone()) {
-            return "the server has said nothing for " + pulse.silence(now) + " ms";
+        if (now >= timers.readDeadline()) {
+            return "the server has said nothing for " + timers.silence(now) + " ms";
         }
-        if (link == Link.UP && now >= pulse.nextPing()) {
+        if (link == Link.UP && now >= timers.nextPing()) {
             heartbeats.send(now);
         }
         return null;
@@ -281,10 +291,10 @@ final class ClientSession {
         long next = closeEnds == NEVER ? NEVER : closeEnds + 1;
         if (link == Link.DOWN) {
             next = Math.min(next, Math.min(exchange.nextImpatient(), credentials.nextImpatient()));
-            return ticket.isKnownToAll() ? Math.min(next, pulse.sessionOver()) : next;
+            return ticket.isKnownToAll() ? Math.min(next, timers.expiryDeadline()) : next;
         }
-        next = Math.min(next, pulse.serverGone());
-        return link == Link.UP ? Math.min(next, pulse.nextPing()) : next;
+        next = Math.min(next, timers.readDeadline());
+        return link == Link.UP ? Math.min(next, timers.nextPing()) : next;
     }
 
     private void greeted(JuteReader frame, long now) {
@@ -294,7 +304,8 @@ final class ClientSession {
             end(closeEnds == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
             return;
         }
-        pulse.timeout(granted);
+        timers.granted(granted);
+        timers.acknowledged(connectSentAt);
         if (proof == null) {
             serve(now);
         } else {
@@ -309,7 +320,7 @@ final class ClientSession {
         } else if (body == null) {
             serve(now);
         } else {
-            exchange.prove(body, now);
+            exchange.prove(body);
         }
     }
 
@@ -322,7 +333,7 @@ final class ClientSession {
     private void serve(long now) {
         link = Link.UP;
         troubles.end();
-        credentials.tellAll().forEach(body -> frames.write(Xid.AUTH, OpCode.AUTH, body, now));
+        credentials.tellAll().forEach(body -> frames.write(Xid.AUTH, OpCode.AUTH, body));
         position.begin(exchange.begin(position.settled(), now));
         life.become(ticket.isReadOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
     }

@@ -22,6 +22,7 @@ final class Exchange {
     private final Ticket ticket;
     private final Frames frames;
     private final Heartbeats heartbeats;
+    private final SessionTimers timers;
     private final SessionLife life;
     private final ClientSession.Callbacks callbacks;
     private final int patienceMillis;
@@ -38,6 +39,7 @@ final class Exchange {
             Ticket ticket,
             Frames frames,
             Heartbeats heartbeats,
+            SessionTimers timers,
             SessionLife life,
             ClientSession.Callbacks callbacks,
             int patienceMillis) {
@@ -45,6 +47,7 @@ final class Exchange {
         this.ticket = ticket;
         this.frames = frames;
         this.heartbeats = heartbeats;
+        this.timers = timers;
         this.life = life;
         this.callbacks = callbacks;
         this.patienceMillis = patienceMillis;
@@ -56,7 +59,7 @@ final class Exchange {
             return;
         }
         call.patienceEnds = now + patienceMillis;
-        if (open && !heartbeats.isInDoubt()) {
+        if (open && !heartbeats.isProbing()) {
             send(call, now);
         } else {
             calls.hold(call);
@@ -83,7 +86,8 @@ final class Exchange {
             return;
         }
         calls.send(call);
-        frames.write(call.xid, call.number, call.body, now);
+        call.sentAt = now;
+        frames.write(call.xid, call.number, call.body);
     }
 
     private void sendWaiting(long now) {
@@ -91,8 +95,8 @@ final class Exchange {
     }
 
     /** The next step of a login, whose answer is not for a caller. */
-    void prove(byte[] body, long now) {
-        frames.write(calls.nextXid(), OpCode.SASL, body, now);
+    void prove(byte[] body) {
+        frames.write(calls.nextXid(), OpCode.SASL, body);
     }
 
     /**
@@ -105,14 +109,14 @@ final class Exchange {
         open = true;
         WatchParts parts = watchers.parts(SET_WATCHES_BYTES, settledZxid);
         List<byte[]> bodies = parts.bodies();
-        bodies.forEach(body -> frames.write(Xid.SET_WATCHES, parts.operation(), body, now));
+        bodies.forEach(body -> frames.write(Xid.SET_WATCHES, parts.operation(), body));
         sendWaiting(now);
         return bodies.size();
     }
 
     /** A heartbeat was answered. */
-    void pinged(long now) {
-        if (heartbeats.answered(now)) {
+    void pinged(boolean successful, long now) {
+        if (heartbeats.answered(successful, now)) {
             sendWaiting(now);
         }
     }
@@ -126,6 +130,10 @@ final class Exchange {
     boolean answered(int xid, long zxid, ErrorCode code, JuteReader body, long now) {
         Call<?> call = calls.take(xid);
         call.zxid = zxid;
+        // A server may reject a request without counting it as session activity.
+        if (code == ErrorCode.OK) {
+            timers.acknowledged(call.sentAt);
+        }
         if (call.undoing == null) {
             watchers.answered(call, code);
         } else if (Watchers.isSet(call, code)) {
@@ -135,7 +143,7 @@ final class Exchange {
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
             // Both requests have come with the same version.
             removesWatches &= call.operation != OpCode.REMOVE_WATCHES && call.operation != OpCode.CREATE_CONTAINER;
-            heartbeats.doubt(now);
+            heartbeats.probe(now);
         }
         return call.operation == OpCode.CLOSE_SESSION;
     }

@@ -3,40 +3,27 @@ package io.zookit.client;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteWriter;
 
-/** What leaves for the server, frame by frame. */
+/** The output buffer of a session. */
 final class Frames {
-    private static final int ROOM = 512;
+    private static final int INITIAL_BYTES = 512;
 
-    private final JuteWriter out = new JuteWriter(ROOM);
-    private final Pulse pulse;
-
-    /**
-     * @param pulse hears of each frame
-     */
-    Frames(Pulse pulse) {
-        this.pulse = pulse;
-    }
+    private final JuteWriter out = new JuteWriter(INITIAL_BYTES);
 
     /** The bytes, which the driver sends and clears. */
     JuteWriter out() {
         return out;
     }
 
-    void write(int xid, OpCode operation, byte[] body, long now) {
-        write(xid, operation.code(), body, now);
+    void write(int xid, OpCode operation, byte[] body) {
+        write(xid, operation.code(), body);
     }
 
-    /**
-     * Writes a request.
-     *
-     * @param number that of the operation
-     */
-    void write(int xid, int number, byte[] body, long now) {
+    /** Appends a request with a numeric operation code. */
+    void write(int xid, int operation, byte[] body) {
         int frame = out.beginFrame();
         out.writeInt(xid);
-        out.writeInt(number);
+        out.writeInt(operation);
         out.writeRaw(body, 0, body.length);
         out.endFrame(frame);
-        pulse.told(now);
     }
 }

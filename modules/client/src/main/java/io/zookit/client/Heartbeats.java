@@ -2,58 +2,70 @@ package io.zookit.client;
 
 import io.zookit.model.OpCode;
 import io.zookit.wire.Xid;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
- * The heartbeats of one connection after the other. They also settle doubts: most servers close the connection after a request that they do not
- * know. Two answers, one after the other, show that this one does not: Apache's servers may still write one before they close.
+ * Sends pings and matches their responses, which renew the lease.
+ *
+ * <p>Pings also probe a connection after an {@code UNIMPLEMENTED} response, because most servers then close it. The probe takes two round trips:
+ * Apache's servers may still write one response before they close.
  */
 final class Heartbeats {
-    private static final int ANSWERS_NEEDED = 2;
+    private static final int PROBE_ROUND_TRIPS = 2;
 
     private final Frames frames;
-    private int unanswered;
-    private int doubts;
+    private final SessionTimers timers;
+    /** The send times of the outstanding pings, oldest first. All pings have the same xid. */
+    private final Queue<Long> outstanding = new ArrayDeque<>();
 
-    Heartbeats(Frames frames) {
+    private int roundTripsLeft;
+
+    Heartbeats(Frames frames, SessionTimers timers) {
         this.frames = frames;
+        this.timers = timers;
     }
 
-    /** A new connection, of which nothing bad is known. */
+    /** Resets the state for a new connection. */
     void restart() {
-        unanswered = 0;
-        doubts = 0;
+        outstanding.clear();
+        roundTripsLeft = 0;
     }
 
-    /** Whether heartbeats have to be answered before anything else is sent. */
-    boolean isInDoubt() {
-        return doubts > 0;
+    /** Whether requests have to wait for the end of a probe. */
+    boolean isProbing() {
+        return roundTripsLeft > 0;
     }
 
     void send(long now) {
-        unanswered++;
-        frames.write(Xid.PING, OpCode.PING, new byte[0], now);
+        outstanding.add(now);
+        timers.pingSent(now);
+        frames.write(Xid.PING, OpCode.PING, new byte[0]);
     }
 
-    /** The server did not know a request. */
-    void doubt(long now) {
-        doubts = ANSWERS_NEEDED;
+    /** Starts to check whether the server keeps the connection open. */
+    void probe(long now) {
+        roundTripsLeft = PROBE_ROUND_TRIPS;
         send(now);
     }
 
     /**
-     * One was answered.
+     * Handles a ping response.
      *
-     * @return whether that has settled the last doubt
+     * @return whether it completes a probe
      */
-    boolean answered(long now) {
-        unanswered--;
-        if (doubts == 0 || unanswered > 0) {
+    boolean answered(boolean successful, long now) {
+        Long sentAt = outstanding.poll();
+        if (sentAt != null && successful) {
+            timers.acknowledged(sentAt);
+        }
+        if (roundTripsLeft == 0 || !outstanding.isEmpty()) {
             return false;
         }
-        doubts--;
-        if (doubts > 0) {
+        roundTripsLeft--;
+        if (roundTripsLeft > 0) {
             send(now);
         }
-        return doubts == 0;
+        return roundTripsLeft == 0;
     }
 }

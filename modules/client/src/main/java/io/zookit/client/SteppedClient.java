@@ -143,6 +143,11 @@ public final class SteppedClient {
         return session.state();
     }
 
+    /** Like {@link Client#isSessionCertain}. */
+    public boolean isSessionCertain(long nowMillis) {
+        return session.isCertain(nowMillis);
+    }
+
     private void deliver() {
         if (delivering) {
             return;

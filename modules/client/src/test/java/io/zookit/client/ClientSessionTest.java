@@ -65,10 +65,12 @@ class ClientSessionTest extends SessionWithoutSocket {
     /** Reason: some programs ask for the longest session that there is, and the server has the last word. */
     @Test
     void theLongestTimeoutLeavesTimeToConnect() {
-        Pulse pulse = new Pulse(1_500_000_000);
-        pulse.heard(0);
-        assertEquals(1_000_000_001, pulse.serverGone());
-        assertEquals(500_000_000, pulse.nextPing());
+        SessionTimers timers = new SessionTimers(1_500_000_000);
+        timers.granted(1_500_000_000);
+        timers.received(0);
+        timers.acknowledged(0);
+        assertEquals(1_000_000_001, timers.readDeadline());
+        assertEquals(500_000_000, timers.nextPing());
     }
 
     @Test
@@ -220,8 +222,8 @@ class ClientSessionTest extends SessionWithoutSocket {
     void aSessionIsCertainForLessThanItsTimeout() {
         assertFalse(session.isCertain(0));
         connect(0x17, 0);
-        assertTrue(session.isCertain(TIMEOUT * 2 / 3));
-        assertFalse(session.isCertain(TIMEOUT * 2 / 3 + 1));
+        assertTrue(session.isCertain(TIMEOUT * 2 / 3 - 1));
+        assertFalse(session.isCertain(TIMEOUT * 2 / 3));
         session.deaf(TIMEOUT);
         assertFalse(session.isCertain(TIMEOUT), "nothing was heard");
         session.disconnected("cut", 0);

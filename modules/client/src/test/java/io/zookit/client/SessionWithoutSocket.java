@@ -84,15 +84,20 @@ abstract class SessionWithoutSocket {
         session.connected(now, null);
         ConnectRequest request = ConnectRequest.read(sentFrame());
         assertEquals(TIMEOUT, request.timeoutMillis());
+        greet(sessionId, sessionId == 0 ? 0 : TIMEOUT, readOnly, now);
+        return request;
+    }
+
+    /** Delivers the connect response. */
+    void greet(long sessionId, int timeout, boolean readOnly, long now) {
         session.out().clear();
         JuteWriter greeting = new JuteWriter(64);
         greeting.writeInt(0);
-        greeting.writeInt(sessionId == 0 ? 0 : TIMEOUT);
+        greeting.writeInt(timeout);
         greeting.writeLong(sessionId);
         greeting.writeBuffer(new byte[16]);
         greeting.writeBoolean(readOnly);
         session.received(JuteReader.of(greeting.toByteArray()), now);
-        return request;
     }
 
     JuteReader sentFrame() {
@@ -106,11 +111,15 @@ abstract class SessionWithoutSocket {
     }
 
     void answer(int xid, long zxid, ErrorCode code, Body body) {
+        answerAt(0, xid, zxid, code, body);
+    }
+
+    void answerAt(long now, int xid, long zxid, ErrorCode code, Body body) {
         JuteWriter frame = new JuteWriter(64);
         frame.writeInt(xid);
         frame.writeLong(zxid);
         frame.writeInt(code.code());
         body.write(frame);
-        session.received(JuteReader.of(frame.toByteArray()), 0);
+        session.received(JuteReader.of(frame.toByteArray()), now);
     }
 }

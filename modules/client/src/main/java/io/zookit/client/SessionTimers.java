@@ -1,0 +1,97 @@
+package io.zookit.client;
+
+/**
+ * Computes the ping, read-timeout, expiry and lease deadlines of a session. Only {@link #isLeaseValid} and {@link #releaseLease} are thread-safe.
+ *
+ * <p>The lease is the period in which the session cannot have expired. It starts when the last acknowledged request was <em>sent</em>, because the
+ * server received that request no earlier. The time of receipt proves nothing: a response may have waited in a socket buffer during a process
+ * pause, and watch events keep arriving when only the path to the server is broken. The lease lasts two thirds of the session timeout; the last
+ * third is the margin that an ensemble needs to pass session activity on to its leader.
+ */
+final class SessionTimers {
+    private static final long NONE = Long.MIN_VALUE;
+
+    private int timeout;
+    /** Members may grant different timeouts, and a new leader may apply any of them. */
+    private int shortestGranted = Integer.MAX_VALUE;
+    /** When the current connection was opened or last delivered a frame. */
+    private long lastActivity;
+    /** When any connection last delivered a frame. Opening a connection does not show that the session is alive. */
+    private long lastReceived;
+
+    private long leaseStart = NONE;
+    private long lastPing = NONE;
+    private volatile long leaseEnd = NONE;
+    private volatile boolean released;
+
+    /**
+     * @param timeout the requested session timeout in milliseconds, which applies until a server grants one
+     */
+    SessionTimers(int timeout) {
+        this.timeout = timeout;
+    }
+
+    /** Records the session timeout of a connect response. */
+    void granted(int millis) {
+        timeout = millis;
+        shortestGranted = Math.min(shortestGranted, millis);
+    }
+
+    /** Starts the read timeout of a new connection. */
+    void connected(long now) {
+        lastActivity = now;
+    }
+
+    /** Restarts the read timeout: a frame has arrived, or the client has suspended reading. Does not renew the lease. */
+    void received(long now) {
+        lastActivity = now;
+        lastReceived = now;
+    }
+
+    /** Renews the lease after a successful response to a request that was sent no earlier than {@code sentAt}. */
+    void acknowledged(long sentAt) {
+        leaseStart = Math.max(leaseStart, sentAt);
+        leaseEnd = leaseStart + twoThirds(shortestGranted);
+    }
+
+    /** Ends the lease until the next acknowledgement. */
+    void suspendLease() {
+        leaseEnd = NONE;
+    }
+
+    /** Ends the lease permanently. */
+    void releaseLease() {
+        released = true;
+    }
+
+    boolean isLeaseValid(long now) {
+        return now < leaseEnd && !released;
+    }
+
+    void pingSent(long now) {
+        lastPing = now;
+    }
+
+    /** Halfway through the lease. Requests that fail or are still outstanding do not postpone the ping, because they do not renew the lease. */
+    long nextPing() {
+        return Math.max(leaseStart, lastPing) + twoThirds(shortestGranted) / 2;
+    }
+
+    long silence(long now) {
+        return now - lastActivity;
+    }
+
+    /** When to give up on a silent server, which leaves a third of the timeout to find another. */
+    long readDeadline() {
+        return lastActivity + twoThirds(timeout) + 1;
+    }
+
+    /** When a disconnected client treats the session as expired: a third of the timeout after the servers would. */
+    long expiryDeadline() {
+        return lastReceived + timeout * 4L / 3 + 1;
+    }
+
+    private static long twoThirds(int millis) {
+        return millis * 2L / 3;
+    }
+}
