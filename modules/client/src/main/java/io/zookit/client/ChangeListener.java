@@ -1,27 +1,31 @@
 package io.zookit.client;
 
-/** Hears of the changes of a {@link ChangeStream}, on the thread of answers and watchers. */
+/** Receives the changes of a {@link ChangeStream} on the client's callback thread. */
 public interface ChangeListener {
     /**
-     * A znode was created or deleted, or its data was set. Changes come in the order of their zxids, those after {@link #missed} in the order of
-     * the tree.
+     * Called when a znode was created or deleted, or its data was set. Changes arrive in zxid order, except between {@link #missed} and
+     * {@link #upToDate}, where they arrive in tree order and a deletion has the zxid {@link WatchEvent#NO_ZXID}.
      *
-     * <p>After {@link #missed} the zxid of a deletion is {@link WatchEvent#NO_ZXID}. There {@link WatchEvent.Type#CHILDREN_CHANGED} tells of a znode
-     * that may have lost children, where the stream was not begun early enough to know their names.
+     * <p>A stream opened with {@link Client#changesSince} does not know which znodes the listener holds. After {@link #missed} it therefore reports
+     * {@link WatchEvent.Type#CHILDREN_CHANGED} for each znode that may have lost children: list its children and drop the subtrees that are gone.
+     * It may also report the creation of a znode that replaces one the listener holds, or the deletion of its root when that does not exist.
      */
     void changed(WatchEvent change);
 
     /**
-     * The server cannot tell each change after a zxid any more. What has become of them follows as changes, until {@link #upToDate}. Missing are
-     * only those that later ones have undone or replaced: a znode that was created and deleted again, data that was set more than once.
+     * Called when the server cannot replay the changes after a zxid. The stream reads the subtree instead and reports the differences as changes,
+     * followed by {@link #upToDate}. Intermediate states are lost: a znode that was created and deleted again, or all but the last of several writes.
      *
-     * @param afterZxid all changes up to this one were told
+     * <p>If the zxid is not part of the ensemble's history, as after a restore from a backup, every znode is reported as created.
+     * {@link ChangeStream#zxid} is then negative from this call until {@link #upToDate}, and may continue below its earlier value.
+     *
+     * @param afterZxid the position of the stream before this call
      */
     void missed(long afterZxid);
 
-    /** All changes up to a zxid were told: the stream has begun, or goes on after it was without a server. */
+    /** Called when all changes up to a zxid have been delivered: after the stream has started, and after each reconnect. */
     default void upToDate(long zxid) {}
 
-    /** The stream has ended, because the session has, or because the server refuses it. */
+    /** Called when the stream ends because the session has ended or the server has rejected a request. */
     default void ended(ClientException why) {}
 }

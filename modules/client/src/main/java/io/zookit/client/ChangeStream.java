@@ -1,6 +1,7 @@
 package io.zookit.client;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.wire.ChangesRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of every change of a znode and of all below it, each once, also of those that happened while the client was without a server. It tells of
- * what this client may read, as a watch does; {@code /zookeeper/config} is left out, which each server writes for itself.
+ * Delivers every change of a subtree exactly once, across reconnects, or reports through {@link ChangeListener#missed} that it cannot. Like a
+ * watch, it covers only znodes that the client may read. {@code /zookeeper/config} is excluded, because each server writes it locally.
  *
- * <p>While a server is connected, a recursive watch tells of the changes. A watch does not tell what it missed, so that on a new connection the
- * stream sets it first and then asks for all changes since the last one it told of: events that come before the answer are part of it. A server
- * that cannot tell them (it has forgotten them, or is Apache's) is asked for the znodes instead, and what differs is told.
+ * <p>While the client is connected, a recursive watch supplies the changes. On each new connection the stream sets that watch and then requests
+ * the changes since its position; events that arrive before the response are part of it. If the server cannot replay them (it has discarded them,
+ * or is an Apache server), the stream reads the subtree and reports the differences.
  *
- * <p>Runs on the thread of answers and watchers, but for {@link #zxid} and {@link #close}.
+ * <p>A position that is ahead of the server is either committed but not yet applied there, or from another history. A sync distinguishes the two.
+ *
+ * <p>Runs on the callback thread. Only {@link #zxid} and {@link #close} are thread-safe.
  */
 public final class ChangeStream implements AutoCloseable {
     /** Begins with what is there. */
@@ -43,8 +46,8 @@ public final class ChangeStream implements AutoCloseable {
     private final ChangeListener listener;
     private final StreamRequests requests;
     private final Consumer<WatchEvent> watcher = this::heard;
-    private final TreeComparison comparison;
 
+    private TreeComparison comparison;
     private Phase phase = Phase.AWAY;
     /** Counts connections: what was asked on an earlier one is of no use. */
     private int connection;
@@ -71,8 +74,8 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     /**
-     * All changes up to this zxid were told: where {@link Client#changesSince} goes on, in another process, say. Any thread. Negative before the
-     * stream has told of everything that is there.
+     * Returns the position of the stream: all changes up to this zxid have been delivered, and {@link Client#changesSince} can resume from it. It
+     * is negative while the stream delivers the whole subtree; a program that stops then must start over with {@link Client#changes}. Thread-safe.
      */
     public long zxid() {
         return toldUpTo;
@@ -133,19 +136,46 @@ public final class ChangeStream implements AutoCloseable {
         phase = Phase.CATCHING_UP;
         connection++;
         toldBefore = new ArrayDeque<>(newest);
-        ask(requests.watch(path, watcher), set -> {
-            if (compares) {
-                compare();
+        ask(requests.watch(path, watcher), serverZxid -> {
+            if (serverZxid < toldUpTo) {
+                ask(requests.sync(path), this::synced);
             } else {
-                catchUp();
+                resume();
             }
         });
+    }
+
+    private void synced(long serverZxid) {
+        if (serverZxid < toldUpTo) {
+            startOver();
+        } else {
+            resume();
+        }
+    }
+
+    private void resume() {
+        if (compares) {
+            compare();
+        } else {
+            catchUp();
+        }
+    }
+
+    /** The position is from another history, so no zxid that the stream or its listener holds can be compared with the server's. */
+    private void startOver() {
+        long foreign = toldUpTo;
+        toldUpTo = FROM_NOTHING;
+        newestZxid = WatchEvent.NO_ZXID;
+        newest.clear();
+        toldBefore.clear();
+        comparison = new TreeComparison(false, this::tellDifference);
+        miss(foreign);
     }
 
     private void catchUp() {
         ask(requests.changes(path, toldUpTo), this::take, failure -> {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
-                miss();
+                miss(toldUpTo);
             } else {
                 refused(failure);
             }
@@ -153,8 +183,12 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     private void take(StreamRequests.Part part) {
+        if (part.knownAfter() == ChangesRequest.UNKNOWN_HISTORY) {
+            startOver();
+            return;
+        }
         if (part.knownAfter() > toldUpTo) {
-            miss();
+            miss(toldUpTo);
             return;
         }
         for (WatchEvent change : part.changes()) {
@@ -170,8 +204,8 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    private void miss() {
-        tell(() -> listener.missed(toldUpTo));
+    private void miss(long afterZxid) {
+        tell(() -> listener.missed(afterZxid));
         compares = true;
         compare();
     }
@@ -301,6 +335,9 @@ public final class ChangeStream implements AutoCloseable {
         switch (failure.code()) {
             case CONNECTION_LOSS, SESSION_EXPIRED, AUTH_FAILED -> {
                 // The end of the connection, or of the session, is told next.
+            }
+            case NOT_READ_ONLY -> {
+                // A server without a quorum rejects the sync. The stream resumes on the next connection.
             }
             case THROTTLED_OP -> {
                 // The server has too much to do, and has had the stream wait before it said so.

@@ -265,8 +265,9 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Tells of every change of a znode and of all below it after a zxid: where {@link ChangeStream#zxid} of another stream had come. What follows
-     * is told as by {@link #changes}.
+     * Resumes a stream after a position that {@link ChangeStream#zxid} has returned, in this or another process. If the connected server has not
+     * reached that zxid, the stream waits for it to catch up. If the zxid is not part of the ensemble's history, the stream reports
+     * {@link ChangeListener#missed} and delivers the whole subtree.
      */
     public ChangeStream changesSince(String path, long zxid, ChangeListener listener) {
         toServer(path);

@@ -45,14 +45,20 @@ final class StreamCalls implements StreamRequests {
     }
 
     @Override
-    public CompletableFuture<String> watch(String path, Consumer<WatchEvent> watcher) {
+    public CompletableFuture<Long> watch(String path, Consumer<WatchEvent> watcher) {
         Call<String> call = call(
                 OpCode.ADD_WATCH,
                 path,
                 Requests.pathAndNumber(servers.toServer(path), WatchMode.PERSISTENT_RECURSIVE.code()),
                 answer -> path);
         call.watching = new Call.Watching(Watches.Kind.PERSISTENT_RECURSIVE, servers.toServer(path), watcher);
-        return send(call);
+        return send(call).thenApply(set -> call.zxid);
+    }
+
+    @Override
+    public CompletableFuture<Long> sync(String path) {
+        Call<String> call = call(OpCode.SYNC, path, Requests.path(servers.toServer(path)), answer -> path);
+        return send(call).thenApply(synced -> call.zxid);
     }
 
     @Override

@@ -26,8 +26,11 @@ interface StreamRequests {
      */
     record Listing(@Nullable Children children, ErrorCode refusal, long newest) {}
 
-    /** Sets a recursive watch. */
-    CompletableFuture<String> watch(String path, Consumer<WatchEvent> watcher);
+    /** Sets a recursive watch, and returns the last zxid that the server has applied. */
+    CompletableFuture<Long> watch(String path, Consumer<WatchEvent> watcher);
+
+    /** Waits until the server has caught up with its leader, and returns the last zxid that it has applied. */
+    CompletableFuture<Long> sync(String path);
 
     /** Removes a watcher of such a watch, and the watch with the last one. */
     void unwatch(String path, Consumer<WatchEvent> watcher);

@@ -35,6 +35,7 @@ final class TreeComparison {
 
     private final Deque<String> unasked = new ArrayDeque<>();
     private final Deque<String> asked = new ArrayDeque<>();
+    private String root = "";
     private long toldUpTo;
     private String lostAt = "";
     private int losses;
@@ -53,6 +54,7 @@ final class TreeComparison {
      * @param upTo changes up to this zxid were told
      */
     void begin(String path, long upTo) {
+        root = path;
         toldUpTo = upTo;
         read(path, true);
     }
@@ -163,7 +165,12 @@ final class TreeComparison {
         if (listing.children() != null) {
             found(path, listing.children(), deep);
         } else if (listing.refusal() == ErrorCode.NO_NODE) {
+            boolean mayBeHeld = !complete && path.equals(root) && known.find(path) == null;
             gone(path);
+            if (mayBeHeld) {
+                // No parent is read that could report this deletion as a change of its children.
+                tell(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
+            }
         } else if (deep) {
             // What the client has heard of below it, it may well read.
             known.children(path).forEach(child -> read(child, true));
@@ -199,9 +206,10 @@ final class TreeComparison {
             created(path, stat);
         } else {
             changed(path, stat, before == null ? toldUpTo : before.mzxid());
-            if (before == null && stat.pzxid() > toldUpTo) {
-                tell(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
-            }
+        }
+        // The listener may hold children that the stream has never seen, also those of a znode that this one replaces.
+        if (!complete && (isNew || (before == null && stat.pzxid() > toldUpTo))) {
+            tell(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
         }
         known.put(path, stat.czxid(), stat.mzxid());
         return isNew;

@@ -193,7 +193,70 @@ class ChangeStreamTest {
         told.clear();
         server.knownAfter = 5;
         open(3);
-        expect("missed after 3", "CHILDREN_CHANGED /a 5", "CREATED /a/c 5", "up to date 5");
+        expect("missed after 3", "CHILDREN_CHANGED /a 5", "CREATED /a/c 5", "CHILDREN_CHANGED /a/c 5", "up to date 5");
+    }
+
+    @Test
+    void resumingAtALaggingServerRepeatsNothing() {
+        ChangeStream stream = new ChangeStream("/a", 5, listener, server);
+        stream.served();
+        server.answer();
+        server.create("/a/c");
+        server.set("/a/c");
+        server.set("/a");
+        server.answerAll();
+        expect("DATA_CHANGED /a 6", "up to date 6");
+    }
+
+    @Test
+    void zxidAheadOfTheEnsembleRestartsTheStream() {
+        for (long knownAfter : new long[] {0, Long.MAX_VALUE}) {
+            server.knownAfter = knownAfter;
+            ChangeStream stream = open(200);
+            expectWholeTreeAfter(200);
+            assertEquals(3, stream.zxid());
+        }
+        server.set("/a");
+        expect("DATA_CHANGED /a 4");
+    }
+
+    @Test
+    void zxidThatTheHistorySkippedRestartsTheStream() {
+        server.skipped = 2;
+        open(2);
+        expectWholeTreeAfter(2);
+    }
+
+    private void expectWholeTreeAfter(long foreign) {
+        expect(
+                "missed after " + foreign,
+                "CREATED /a 1",
+                "CHILDREN_CHANGED /a 2",
+                "CREATED /a/b 2",
+                "DATA_CHANGED /a/b 3",
+                "CHILDREN_CHANGED /a/b 2",
+                "up to date 3");
+    }
+
+    @Test
+    void zxidAheadOfAReadOnlyServerWaitsForAQuorum() {
+        server.readOnly = true;
+        ChangeStream stream = open(4);
+        server.set("/a");
+        expect();
+        stream.lost(server.cut());
+        server.set("/a/b");
+        stream.served();
+        server.answerAll();
+        expect("DATA_CHANGED /a/b 5", "up to date 5");
+    }
+
+    @Test
+    void resumedStreamReportsThatItsRootIsGone() {
+        server.deleteAll("/a");
+        server.knownAfter = 4;
+        open(3);
+        expect("missed after 3", "DELETED /a -1", "up to date 4");
     }
 
     @Test

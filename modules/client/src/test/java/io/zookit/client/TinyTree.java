@@ -3,6 +3,7 @@ package io.zookit.client;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.wire.ChangesRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,10 @@ final class TinyTree implements StreamRequests {
     boolean eventsHaveZxids = true;
     /** Whether events are lost, because no client is connected. */
     boolean away;
+
+    boolean readOnly;
+    /** A zxid that this history has skipped. */
+    long skipped = -1;
 
     void create(String path) {
         zxid++;
@@ -157,11 +162,21 @@ final class TinyTree implements StreamRequests {
     }
 
     @Override
-    public CompletableFuture<String> watch(String path, Consumer<WatchEvent> asking) {
+    public CompletableFuture<Long> watch(String path, Consumer<WatchEvent> asking) {
         return later(() -> {
             watcher = asking;
             away = false;
-            return path;
+            return zxid;
+        });
+    }
+
+    @Override
+    public CompletableFuture<Long> sync(String path) {
+        return later(() -> {
+            if (readOnly) {
+                throw new ClientException(ErrorCode.NOT_READ_ONLY, path, false, "no quorum");
+            }
+            return zxid;
         });
     }
 
@@ -190,6 +205,9 @@ final class TinyTree implements StreamRequests {
         return later(() -> {
             if (knownAfter == Long.MAX_VALUE) {
                 throw new ClientException(ErrorCode.UNIMPLEMENTED, path, false, "unknown");
+            }
+            if (since == skipped || since > zxid) {
+                return new Part(ChangesRequest.UNKNOWN_HISTORY, since, zxid, List.of());
             }
             List<WatchEvent> changes = since < knownAfter
                     ? List.of()

@@ -6,6 +6,7 @@ import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.RecentChanges;
 import io.zookit.watch.WatchEventType;
+import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayList;
@@ -13,11 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened to a znode and below it since a zxid: what a recursive watch would have told this client. Together with such a watch a client
- * that was away misses nothing.
+ * Returns the events that a recursive watch would have sent to the client since a zxid. Combined with such a watch, it lets a client reconnect
+ * without missing a change.
  *
- * <p>The answer has the zxid after which this server knows each change, the zxid up to which it tells of them, and the changes, each as type,
- * zxid and path. When it tells of less than is there, the client asks again; when it does not know the changes, it tells of none.
+ * <p>The response holds the zxid after which this server can replay changes, the zxid up to which this response reaches, and the changes, each
+ * as type, zxid and path. If it ends before the newest transaction, the client sends another request. It holds no changes if the requested zxid
+ * is too old or is not part of this server's history ({@link ChangesRequest#UNKNOWN_HISTORY}). A server that lags cannot tell a committed zxid
+ * from a foreign one, so a client that is ahead of its server sends a sync first.
  */
 final class GetChangesOperation implements ReadOperation<GetChangesOperation.ChangesSince> {
     /** So many are looked at for one answer, so that others have their turn; only a transaction with more changes is told as a whole. */
@@ -46,10 +49,11 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         RecentChanges changes = context.tree().recentChanges();
         Part part = new Part(path, context);
         long upTo = request.zxid();
-        if (upTo >= changes.knownAfter()) {
+        long knownAfter = changes.isForeign(upTo) ? ChangesRequest.UNKNOWN_HISTORY : changes.knownAfter();
+        if (upTo >= knownAfter) {
             upTo = Math.min(changes.tell(upTo, part::take), context.tree().lastZxid());
         }
-        reply.writeLong(changes.knownAfter());
+        reply.writeLong(knownAfter);
         reply.writeLong(upTo);
         reply.writeInt(part.told.size());
         for (RecentChanges.Change change : part.told) {

@@ -14,6 +14,7 @@ import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeOptions;
 import io.zookit.watch.WatchEventType;
 import io.zookit.watch.WatchTable;
+import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayList;
@@ -112,6 +113,16 @@ class GetChangesOperationTest {
         assertEquals(2, parts);
         assertEquals(6_001, all.size());
         assertEquals("3 6001 /a", all.get(6_000));
+    }
+
+    @Test
+    void zxidOfAnotherHistoryReturnsNoChanges() {
+        create("/a", Acl.OPEN_UNSAFE);
+        assertEquals(new Answer(ChangesRequest.UNKNOWN_HISTORY, 200, List.of()), ask("/a", 200));
+        zxid = 1L << 32;
+        create("/a/b", Acl.OPEN_UNSAFE);
+        assertEquals(new Answer(ChangesRequest.UNKNOWN_HISTORY, 200, List.of()), ask("/a", 200));
+        assertEquals(1, ask("/a", 1).changes().size());
     }
 
     @Test

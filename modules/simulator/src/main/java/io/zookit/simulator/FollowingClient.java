@@ -7,6 +7,7 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.SteppedClient;
 import io.zookit.client.WatchEvent;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Zxid;
 import io.zookit.simulator.check.ChangesChecker;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.Chance;
@@ -16,8 +17,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In some runs the client that ships follows all changes below the root, from one server to the next (I27). Its connections break as those of other
- * clients do, and now and then its session ends.
+ * Runs the shipped client with a change stream on the root in some simulations (I27). Its connections break like those of other clients, and its
+ * session ends occasionally. It resumes from its own position, from the newest committed zxid, which its server may not have applied yet, or from a
+ * zxid of another history.
  */
 final class FollowingClient {
     /** By which the servers know it. */
@@ -27,6 +29,8 @@ final class FollowingClient {
     private static final long PAUSE_MICROS = 25_000;
     private static final int SESSION_MILLIS = 3_000;
     private static final int AWAY_MILLIS_MAX = 1_500;
+    /** No simulated epoch has this many transactions. */
+    private static final long FOREIGN_COUNTER = 1_000_000_000;
 
     private final World world;
     private final int machine;
@@ -88,11 +92,33 @@ final class FollowingClient {
         if (known < 0 || chance.percent(30)) {
             checker.begins();
             stream = client.changes("/", new Listener());
+        } else if (Zxid.counter(known) == FOREIGN_COUNTER) {
+            resumeForeign(known);
         } else {
             world.trace(NUMBER, "follows again", known, 0);
             checker.resumes(known);
             stream = client.changesSince("/", known, new Listener());
         }
+    }
+
+    /** Replaces the stream, within the session, by one that resumes from a zxid that this client has not seen. */
+    private void replace(ChangeStream current) {
+        current.close();
+        long committed = world.checkers.history().lastZxid();
+        if (chance.percent(70)) {
+            world.trace(NUMBER, "takes over a stream", committed, 0);
+            checker.takesOver(committed);
+            stream = client.changesSince("/", committed, new Listener());
+        } else {
+            long epoch = Math.max(0, Zxid.epoch(committed) + chance.between(-1, 1));
+            resumeForeign(Zxid.of(epoch, FOREIGN_COUNTER));
+        }
+    }
+
+    private void resumeForeign(long zxid) {
+        world.trace(NUMBER, "resumes another history", zxid, 0);
+        checker.resumesForeign();
+        stream = client.changesSince("/", zxid, new Listener());
     }
 
     private void act() {
@@ -118,6 +144,8 @@ final class FollowingClient {
             } else {
                 hangUp("it breaks its connection");
             }
+        } else if (!world.healed && stream != null && chance.percent(3)) {
+            replace(stream);
         }
         send();
     }
@@ -208,7 +236,8 @@ final class FollowingClient {
         @Override
         public void missed(long afterZxid) {
             world.trace(NUMBER, "misses changes", afterZxid, 0);
-            check(() -> checker.missed(afterZxid));
+            boolean startsOver = stream != null && stream.zxid() < 0;
+            check(() -> checker.missed(afterZxid, startsOver));
         }
 
         @Override

@@ -211,6 +211,7 @@ public final class DataTree {
             outcome = applySingle(header, txn, listener, proposed);
         }
         lastZxid = Math.max(lastZxid, header.zxid());
+        changes.applied(header.zxid());
         return outcome;
     }
 

@@ -1,6 +1,7 @@
 package io.zookit.tree;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Zxid;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -29,6 +30,16 @@ public final class RecentChanges {
      */
     public record Change(long zxid, Kind kind, String path, List<Acl> acl) {}
 
+    /** The zxids strictly between two consecutive transactions, which a change of epoch has skipped. */
+    private record Gap(long after, long before) {
+        /** A new Apache leader reports the start of its epoch as its zxid, although no transaction has it. */
+        boolean contains(long zxid) {
+            return after < zxid && zxid < before && zxid != Zxid.of(Zxid.epoch(before), 0);
+        }
+    }
+
+    private static final int GAPS_MAX = 256;
+
     private static final int PAGE_BYTES_MAX = 1 << 16;
 
     /** The oldest changes go by the page, so there are so many of them at least. */
@@ -39,6 +50,10 @@ public final class RecentChanges {
     /** Those that hold changes, oldest first. */
     private final Deque<ChangePage> pages = new ArrayDeque<>();
 
+    /** Oldest first. */
+    private final Deque<Gap> gaps = new ArrayDeque<>();
+
+    private long lastZxid;
     private long bytes;
     private long knownAfter;
 
@@ -60,9 +75,30 @@ public final class RecentChanges {
         knownAfter = Math.max(knownAfter, zxid);
     }
 
+    /**
+     * Returns whether a zxid is certainly not part of this tree's history: it is newer than the last transaction, or was skipped. Zxids from
+     * before the last snapshot load cannot be checked.
+     */
+    public boolean isForeign(long zxid) {
+        return zxid > Math.max(lastZxid, knownAfter) || gaps.stream().anyMatch(gap -> gap.contains(zxid));
+    }
+
+    /** Records a transaction, whether or not it changed a znode. */
+    void applied(long zxid) {
+        if (zxid > lastZxid + 1) {
+            if (gaps.size() == GAPS_MAX) {
+                unknownUpTo(gaps.removeFirst().before());
+            }
+            gaps.addLast(new Gap(lastZxid, zxid));
+        }
+        lastZxid = Math.max(lastZxid, zxid);
+    }
+
     /** The tree is another one, as it was after a zxid. */
     void restart(long zxid) {
         pages.clear();
+        gaps.clear();
+        lastZxid = zxid;
         bytes = 0;
         knownAfter = zxid;
     }

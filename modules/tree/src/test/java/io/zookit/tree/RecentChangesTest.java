@@ -8,8 +8,10 @@ import io.zookit.model.Id;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.model.Zxid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecentChangesTest extends DataTreeFixture {
@@ -45,6 +47,31 @@ class RecentChangesTest extends DataTreeFixture {
                 after(2));
         assertEquals(List.of(), after(6));
         assertEquals(0, remembering.recentChanges().knownAfter());
+    }
+
+    @Test
+    void skippedAndFutureZxidsAreForeign() {
+        apply(1, create("/a", 1));
+        apply(2, new Txn.Rejected(-101));
+        apply(Zxid.of(7, 1), set("/a", 1));
+        RecentChanges changes = remembering.recentChanges();
+        assertEquals(
+                List.of(3L, Zxid.of(6, 0), Zxid.of(6, 9), Zxid.of(7, 2)),
+                Stream.of(0L, 1L, 2L, 3L, Zxid.of(6, 0), Zxid.of(6, 9), Zxid.of(7, 0), Zxid.of(7, 1), Zxid.of(7, 2))
+                        .filter(changes::isForeign)
+                        .toList());
+    }
+
+    @Test
+    void changesAreNotReplayedFromAGapThatWasDiscarded() {
+        for (int epoch = 1; epoch <= 1000; epoch++) {
+            apply(Zxid.of(epoch, 1), new Txn.Rejected(-101));
+        }
+        RecentChanges changes = remembering.recentChanges();
+        for (int epoch = 1; epoch <= 1000; epoch++) {
+            long skipped = Zxid.of(epoch, 2);
+            assertTrue(changes.isForeign(skipped) || skipped < changes.knownAfter(), "epoch " + epoch);
+        }
     }
 
     @Test

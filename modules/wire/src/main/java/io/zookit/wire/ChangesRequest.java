@@ -14,5 +14,11 @@ public final class ChangesRequest {
      */
     public static final int ABILITY = 1 << 8;
 
+    /**
+     * Replaces the first field of the response, the zxid after which the server can replay changes, when the requested zxid is not part of the
+     * server's history. A client that does not know this value treats it like any other gap in the replayable changes.
+     */
+    public static final long UNKNOWN_HISTORY = Long.MAX_VALUE;
+
     private ChangesRequest() {}
 }

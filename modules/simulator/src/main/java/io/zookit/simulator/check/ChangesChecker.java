@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * I27: a client that follows all changes is told each that it may read, in the order of the committed history, nothing twice, wherever it is
- * connected. When it is told that some are missing, what it is told instead makes of the znodes that it knows those there are.
+ * I27: a change stream delivers every readable change exactly once and in commit order, on whichever server it resumes. After it reports missed
+ * changes, the differences it delivers bring the listener's copy of the tree up to date. A zxid from another history is always reported as missed.
  */
 public final class ChangesChecker implements Checker {
     /** What happened to a znode: one of the types of a watch event. */
@@ -38,6 +38,10 @@ public final class ChangesChecker implements Checker {
     private Id identity = Id.ANYONE;
     private int next;
     private boolean complete;
+    /** The stream was resumed from another history's zxid and has not reported that yet. */
+    private boolean foreign;
+    /** The foreign zxid was too old for the server to check, so the differences are relative to a state that never existed here. */
+    private boolean unverifiable;
 
     ChangesChecker(ReferenceTree reference) {
         this.reference = reference;
@@ -87,6 +91,39 @@ public final class ChangesChecker implements Checker {
         known.clear();
         uncertain.clear();
         complete = false;
+        foreign = false;
+        unverifiable = false;
+    }
+
+    /** The client takes over from another process, which has received all changes up to a committed zxid. */
+    public void takesOver(long zxid) {
+        begins();
+        adopt(zxid);
+        resumes(zxid);
+    }
+
+    /** The client resumes from a zxid of another history, in which every znode had other zxids. */
+    public void resumesForeign() {
+        begins();
+        lists.keySet().forEach(path -> known.put(path, new Known(-1, -1)));
+        foreign = true;
+    }
+
+    private void adopt(long zxid) {
+        known.clear();
+        for (String path : lists.keySet()) {
+            ReferenceTree.Znode znode = reference.at(path, zxid);
+            if (znode != null) {
+                known.put(path, new Known(znode.czxid(), znode.mzxid()));
+            }
+        }
+    }
+
+    private void checkNotForeign(Object received) {
+        if (foreign) {
+            throw new Violation(
+                    "I27", "a stream resumed from another history's zxid reports " + received + ", not missed");
+        }
     }
 
     /** The client goes on in another session, and knows all changes up to a zxid. */
@@ -97,6 +134,7 @@ public final class ChangesChecker implements Checker {
 
     /** The client is told of a change. */
     public void told(Told change) {
+        checkNotForeign(change);
         if (complete) {
             if (next == expected.size() || !expected.get(next).equals(change)) {
                 throw new Violation("I27", "a client is told of " + change + " instead of " + expectedFrom(next));
@@ -113,8 +151,17 @@ public final class ChangesChecker implements Checker {
         }
     }
 
-    /** The client is told that the changes after a zxid are missing. */
-    public void missed(long afterZxid) {
+    /**
+     * The stream reports that it has missed the changes after a zxid.
+     *
+     * @param startsOver whether it treats that zxid as one of another history
+     */
+    public void missed(long afterZxid, boolean startsOver) {
+        if (startsOver && !foreign) {
+            throw new Violation("I27", "a stream treats the committed zxid " + Zxid.text(afterZxid) + " as foreign");
+        }
+        unverifiable |= foreign && !startsOver;
+        foreign = false;
         if (complete && next < firstAfter(afterZxid)) {
             throw new Violation(
                     "I27",
@@ -126,6 +173,11 @@ public final class ChangesChecker implements Checker {
 
     /** The client is told that it knows all changes up to a zxid. */
     public void upToDate(long zxid) {
+        checkNotForeign("up to date");
+        if (unverifiable) {
+            adopt(zxid);
+            unverifiable = false;
+        }
         int first = firstAfter(zxid);
         if (complete && next < first) {
             throw new Violation(

@@ -58,6 +58,7 @@ public final class MistakenServers {
     private static <T> T with(Mutant mutant, Function<EditedServer, T> runs) {
         List<Edit> edits = new ArrayList<>(ServerMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(MemberMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(ChangeStreamMistakes.edits().getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

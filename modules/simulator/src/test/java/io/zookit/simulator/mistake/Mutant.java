@@ -136,6 +136,12 @@ public enum Mutant {
     CHANGES_FORGOTTEN_SILENTLY,
     /** A client that was cut off in the midst of a transaction is told of all its changes again. */
     CHANGES_OF_A_CUT_TRANSACTION_TOLD_TWICE,
+    /** A change stream resumed from a zxid ahead of its server reports that it is up to date. */
+    STREAM_AHEAD_OF_ITS_SERVER_GOES_LIVE,
+    /** A change stream resumed at a lagging server starts over without a sync. */
+    STREAM_TAKES_LAG_FOR_ANOTHER_HISTORY,
+    /** A server replays changes after a zxid that its history has skipped. */
+    CHANGES_REPLAYED_AFTER_A_SKIPPED_ZXID,
     /** Versions are not looked at. */
     VERSION_IGNORED,
     /** The suffix of a sequential znode is the number of children. */
