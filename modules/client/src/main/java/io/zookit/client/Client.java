@@ -44,20 +44,21 @@ public final class Client implements AutoCloseable {
     private static final int CLOSE_PATIENCE_MILLIS = 5_000;
 
     private final ServerList servers;
-    private final CallbackThread callbacks;
+    private final ClientEnvironment environment;
     private final ClientSession session;
-    private final SocketDriver driver;
-    private final Thread thread;
+    private final SessionExecutor driver;
     private final Room room = new Room(WAITING_BYTES_MAX);
     private final StreamCalls streamCalls;
     private final Streams streams;
-    private final StateListeners stateListeners = new StateListeners();
+    private final StateListeners stateListeners;
 
     private Client(ClientOptions options, Addresses.Lookup lookup) throws IOException {
         Random chance = new Random();
         servers = ServerList.parse(options.servers(), chance);
         ClientSecurity security = ClientSecurity.of(options.properties());
-        callbacks = new CallbackThread("zookit-client");
+        CallbackThread callbacks = new CallbackThread("zookit-client");
+        environment = new SystemEnvironment();
+        stateListeners = new StateListeners();
         streamCalls = new StreamCalls(servers, new DriverCarrier());
         streams = new Streams(streamCalls);
         stateListeners.add(streams::state);
@@ -66,9 +67,27 @@ public final class Client implements AutoCloseable {
         session.onLoss(streams::lost);
         Addresses addresses = new Addresses(servers.servers(), lookup, chance);
         int timeout = (int) options.sessionTimeout().toMillis();
-        driver = new SocketDriver(session, addresses, security, callbacks, chance, timeout, ANSWER_BYTES_MAX);
-        thread = new Thread(driver, "zookit-client-io");
-        thread.setDaemon(true);
+        driver = new ThreadedExecutor(
+                new SocketDriver(session, addresses, security, callbacks, chance, timeout, ANSWER_BYTES_MAX),
+                callbacks);
+    }
+
+    /** Creates a client on top of a {@link SteppedClient}'s session. */
+    Client(
+            ServerList servers,
+            ClientSession session,
+            StateListeners stateListeners,
+            ClientEnvironment environment,
+            SessionExecutor driver) {
+        this.servers = servers;
+        this.session = session;
+        this.stateListeners = stateListeners;
+        this.environment = environment;
+        this.driver = driver;
+        streamCalls = new StreamCalls(servers, new DriverCarrier());
+        streams = new Streams(streamCalls);
+        stateListeners.add(streams::state);
+        session.onLoss(streams::lost);
     }
 
     /**
@@ -92,7 +111,7 @@ public final class Client implements AutoCloseable {
     static Client connect(ClientOptions options, Addresses.Lookup lookup) {
         try {
             Client client = new Client(options, lookup);
-            client.thread.start();
+            client.driver.start();
             return client;
         } catch (IOException noSelector) {
             throw new UncheckedIOException("this process can open no more sockets", noSelector);
@@ -139,7 +158,7 @@ public final class Client implements AutoCloseable {
      * "Session certainty" in {@code docs/java-client.md}.
      */
     public boolean isSessionCertain() {
-        return session.isCertain(SocketDriver.now());
+        return session.isCertain(now());
     }
 
     /** Adds one that hears each later change of the session's state, on the thread of answers and watchers. When it fails, that is logged. */
@@ -320,7 +339,7 @@ public final class Client implements AutoCloseable {
 
     /** Runs a step on the thread of answers and watchers, after all that have come so far. */
     public void later(Runnable step) {
-        driver.execute(() -> callbacks.later(step));
+        driver.later(step);
     }
 
     /** Asks for other members of the ensemble; answers with the new list. A text that is not needed is {@code null}. */
@@ -337,7 +356,7 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
         byte[] own = secret.clone();
         Call<Boolean> call = call(OpCode.AUTH, "", new byte[0], answer -> true);
-        return admit(call, () -> session.authenticate(scheme, own, call, SocketDriver.now()));
+        return admit(call, () -> session.authenticate(scheme, own, call, now()));
     }
 
     /** Ends the session, and its ephemeral znodes with it. Waits for a server to say so, five seconds at most. */
@@ -345,14 +364,18 @@ public final class Client implements AutoCloseable {
     public void close() {
         session.releaseLease();
         Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], answer -> true);
-        driver.execute(() -> session.close(call, CLOSE_PATIENCE_MILLIS, SocketDriver.now()));
-        try {
-            // Without an answer the servers end the session by its timeout: there is nothing more that a client can do.
-            thread.join(TimeUnit.SECONDS.toMillis(1) + CLOSE_PATIENCE_MILLIS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        callbacks.close();
+        driver.execute(() -> session.close(call, CLOSE_PATIENCE_MILLIS, now()));
+        // Without a response, the servers end the session after its timeout.
+        driver.awaitTermination(TimeUnit.SECONDS.toMillis(1) + CLOSE_PATIENCE_MILLIS);
+    }
+
+    /** Returns the clock, randomness, timers and blocking for code that is built on this client. */
+    public ClientEnvironment environment() {
+        return environment;
+    }
+
+    private long now() {
+        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime());
     }
 
     private <T> CompletableFuture<T> read(
@@ -372,11 +395,11 @@ public final class Client implements AutoCloseable {
     }
 
     private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Reading<T> reading) {
-        return new Call<>(operation, path, body, reading, new Answer<>(callbacks::isCurrent), room);
+        return new Call<>(operation, path, body, reading, new Answer<>(driver::isCallbackThread), room);
     }
 
     private <T> CompletableFuture<T> send(Call<T> call) {
-        return admit(call, () -> session.submit(call, SocketDriver.now()));
+        return admit(call, () -> session.submit(call, now()));
     }
 
     private <T> CompletableFuture<T> admit(Call<T> call, Runnable submission) {
@@ -397,7 +420,7 @@ public final class Client implements AutoCloseable {
     private final class DriverCarrier implements StreamCalls.Carrier {
         @Override
         public void execute(StreamCalls.Step step) {
-            driver.execute(() -> step.run(session, SocketDriver.now()));
+            driver.execute(() -> step.run(session, now()));
         }
 
         @Override

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class SteppedClient {
     private static final int LENGTH_BYTES = 4;
 
+    private final ServerList servers;
+    private final StateListeners stateListeners = new StateListeners();
     private final ClientSession session;
     private final Streams streams;
     private final Queue<Runnable> steps = new ArrayDeque<>();
@@ -28,7 +31,7 @@ public final class SteppedClient {
      * @param warnings takes what a client writes to its log
      */
     public SteppedClient(ClientOptions options, Consumer<String> warnings) {
-        ServerList servers = ServerList.parse(options.servers(), new Random(0));
+        servers = ServerList.parse(options.servers(), new Random(0));
         streams = new Streams(new StreamCalls(servers, new StreamCalls.Carrier() {
             @Override
             public void execute(StreamCalls.Step step) {
@@ -44,6 +47,7 @@ public final class SteppedClient {
                 options.withStateListener(state -> {
                     streams.state(state);
                     options.stateListener().accept(state);
+                    stateListeners.accept(state);
                 }),
                 servers,
                 new ClientSession.Callbacks() {
@@ -62,6 +66,40 @@ public final class SteppedClient {
 
     private ClientSession session() {
         return session;
+    }
+
+    /**
+     * Returns a {@link Client} that uses this session, so that a simulation can run code such as the recipes. Call this once at most, and open change
+     * streams only through the returned client afterwards. Its {@link Client#close} does not wait.
+     *
+     * @param environment its clock must be the one whose milliseconds are passed to this object
+     * @param executor runs each task later, in order, on the thread that drives this object. A task may produce output
+     */
+    public Client asClient(ClientEnvironment environment, Executor executor) {
+        return new Client(servers, session, stateListeners, environment, new SessionExecutor() {
+            @Override
+            public void execute(Runnable task) {
+                executor.execute(() -> {
+                    task.run();
+                    deliver();
+                });
+            }
+
+            @Override
+            public void later(Runnable task) {
+                execute(() -> steps.add(task));
+            }
+
+            @Override
+            public boolean isCallbackThread() {
+                return delivering;
+            }
+
+            @Override
+            public void awaitTermination(long timeoutMillis) {
+                // There are no threads.
+            }
+        });
     }
 
     /** Like {@link Client#changes}. */

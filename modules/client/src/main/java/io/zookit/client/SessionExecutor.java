@@ -1,0 +1,19 @@
+package io.zookit.client;
+
+/** Gives a {@link Client} access to the thread that owns its session and to the thread that runs its callbacks. Thread-safe. */
+interface SessionExecutor {
+    /** Starts the threads, if there are any. */
+    default void start() {}
+
+    /** Runs a task on the thread that owns the session. */
+    void execute(Runnable task);
+
+    /** Runs a task on the callback thread, after all callbacks queued so far. */
+    void later(Runnable task);
+
+    /** Returns whether the calling thread is the callback thread. */
+    boolean isCallbackThread();
+
+    /** Waits for the threads to end after the session was closed. */
+    void awaitTermination(long timeoutMillis);
+}
