@@ -22,7 +22,7 @@ public final class Barrier implements AutoCloseable {
     private final Client client;
     private final String path;
     private final String entered;
-    private final Set<Bell> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<ChangeSignal> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     private Barrier(Client client, String path, String entered) {
@@ -33,11 +33,12 @@ public final class Barrier implements AutoCloseable {
 
     /** Enters, and waits until so many clients have. */
     public static Barrier enter(Client client, String path, int clients) throws InterruptedException {
-        String entered = Requests.createOnce(client, path, ENTERED, null, Deadline.never());
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        String entered = requests.createOnce(path, ENTERED, List.of(""), null).get(0);
         Barrier barrier = new Barrier(client, path, ZnodePath.name(entered));
         boolean all = false;
         try {
-            barrier.awaitAll(clients);
+            barrier.awaitAll(clients, requests);
             all = true;
             return barrier;
         } finally {
@@ -51,19 +52,20 @@ public final class Barrier implements AutoCloseable {
      * Who finds that all are there writes down who they are, before it goes on: it may be gone by the time the others look, who would then wait for
      * ever.
      */
-    private void awaitAll(int clients) throws InterruptedException {
-        try (Bell bell = new Bell(client, Deadline.never(), waiting)) {
+    private void awaitAll(int clients, Requests requests) throws InterruptedException {
+        RetryLimit writeLimit = requests.retryLimit();
+        try (ChangeSignal signal = new ChangeSignal(client, requests.deadline(), waiting)) {
             while (true) {
-                Data complete = Requests.repeat(client, zk -> zk.get(path, bell.at(path)));
+                Data complete = requests.retry(() -> client.get(path, signal.watcher(path)));
                 if (names(complete).contains(entered)) {
                     return;
                 }
-                List<String> there = Requests.repeat(client, zk -> zk.children(path, bell.at(path))).names().stream()
+                List<String> there = requests.retry(() -> client.children(path, signal.watcher(path))).names().stream()
                         .filter(name -> name.startsWith(ENTERED))
                         .toList();
                 if (there.size() < clients) {
-                    bell.await();
-                } else if (write(there, complete.stat().version())) {
+                    signal.await();
+                } else if (write(there, complete.stat().version(), requests, writeLimit)) {
                     return;
                 }
             }
@@ -75,14 +77,14 @@ public final class Barrier implements AutoCloseable {
         return names == null ? List.of() : List.of(new String(names, StandardCharsets.UTF_8).split(SEPARATOR, -1));
     }
 
-    /** Whether it was written; not when another client has, or the answer was lost. */
-    private boolean write(List<String> there, int version) {
+    /** Returns false if another client wrote first or the response was lost. */
+    private boolean write(List<String> there, int version, Requests requests, RetryLimit limit) {
         try {
-            client.blocking().set(path, String.join(SEPARATOR, there).getBytes(StandardCharsets.UTF_8), version);
+            requests.await(client.set(path, String.join(SEPARATOR, there).getBytes(StandardCharsets.UTF_8), version));
             return true;
         } catch (ClientException failure) {
             if (failure.code() != ErrorCode.BAD_VERSION) {
-                Requests.checkLost(failure);
+                limit.check(failure);
             }
             return false;
         }
@@ -94,18 +96,19 @@ public final class Barrier implements AutoCloseable {
      * @throws IllegalStateException when the barrier is closed meanwhile
      */
     public void leave() throws InterruptedException {
-        String done = Requests.createOnce(client, path, DONE + entered + "-", null, Deadline.never());
-        try (Bell bell = new Bell(client, Deadline.never(), waiting)) {
-            while (!areAllDone(Requests.repeat(client, zk -> zk.children(path, bell.at(path)))
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        List<String> done = requests.createOnce(path, DONE + entered + "-", List.of(""), null);
+        try (ChangeSignal signal = new ChangeSignal(client, requests.deadline(), waiting)) {
+            while (!areAllDone(requests.retry(() -> client.children(path, signal.watcher(path)))
                     .names())) {
                 if (closed) {
                     throw new IllegalStateException("The barrier " + path + " was closed while a thread waited.");
                 }
-                bell.await();
+                signal.await();
             }
             close();
         } finally {
-            Requests.remove(client, done);
+            Cleanup.delete(client, done);
         }
     }
 
@@ -118,7 +121,7 @@ public final class Barrier implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Requests.remove(client, ZnodePath.child(path, entered));
-        waiting.forEach(Bell::ring);
+        Cleanup.delete(client, List.of(ZnodePath.child(path, entered)));
+        waiting.forEach(ChangeSignal::signal);
     }
 }

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A configuration that is published in one znode and followed by many clients. */
+/** A configuration that is published in one znode and followed by many clients. Thread-safe. */
 public final class Configuration implements AutoCloseable {
-    private final Followed<Data> followed;
+    private final Subscription<Data> subscription;
     private volatile Data current;
 
     private Configuration(Client client, String path, Consumer<Data> listener, Consumer<ClientException> failed) {
-        current = Requests.repeat(client, zk -> zk.get(path));
-        followed = Followed.begin(
+        current = Requests.of(client).retry(() -> client.get(path, null));
+        subscription = Subscription.start(
                 client,
                 path,
                 watcher -> client.get(path, watcher),
@@ -28,71 +28,74 @@ public final class Configuration implements AutoCloseable {
     }
 
     /**
-     * Follows a configuration until it is closed.
+     * Follows a configuration until it is closed. Both listeners run on the client's callback thread, one call at a time.
      *
-     * @param listener hears it at once and after each change, on the client's thread of answers; of several quick changes perhaps only the last
-     * @param failed hears why it is followed no more: it was deleted, may not be read, or the session is over
+     * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
+     *     receive only the last
+     * @param failed receives the failure that ends the subscription: the znode was deleted or became unreadable, or the session ended
      */
     public static Configuration follow(
             Client client, String path, Consumer<Data> listener, Consumer<ClientException> failed) {
         return new Configuration(client, path, listener, failed);
     }
 
-    /** The newest that has come. */
+    /** Returns the newest value received. */
     public Data current() {
         return current;
     }
 
     /**
-     * Changes a configuration, on top of what other clients publish at the same time.
+     * Updates a configuration atomically, without overwriting concurrent updates.
      *
-     * @param change makes the new data out of the old; called again when another client was faster
+     * @param change computes the new data from the old. It may be called several times and must have no side effects
      * @return the new version
-     * @throws ClientException with {@link ClientException#mayHaveHappened} when the answer was lost, and others have published since or the session
-     *     has ended
+     * @throws ClientException if the update failed, or, with {@link ClientException#mayHaveHappened}, if a response was lost and the outcome cannot
+     *     be determined
      */
     public static int publish(Client client, String path, UnaryOperator<byte @Nullable []> change) {
+        Requests requests = Requests.of(client);
+        RetryLimit limit = requests.retryLimit();
         while (true) {
-            Data old = Requests.repeat(client, zk -> zk.get(path));
+            Data old = requests.retry(() -> client.get(path, null));
+            int version = old.stat().version();
             byte[] wanted = change.apply(old.bytes());
             try {
-                return client.blocking().set(path, wanted, old.stat().version()).version();
+                return requests.await(client.set(path, wanted, version)).version();
             } catch (ClientException failure) {
                 if (failure.code() == ErrorCode.BAD_VERSION) {
                     continue;
                 }
-                Requests.checkLost(failure);
-                if (failure.mayHaveHappened()
-                        && isThere(client, path, wanted, old.stat().version(), failure)) {
-                    return old.stat().version() + 1;
+                limit.check(failure);
+                if (!failure.mayHaveHappened()) {
+                    continue;
                 }
+                Data now = readAfter(failure, client, requests, path);
+                int writes = now.stat().version() - version;
+                if (writes == 0 || (writes == 1 && !Arrays.equals(now.bytes(), wanted))) {
+                    continue;
+                }
+                // Another client may have written the same bytes, as when both increment a counter. Who wrote them
+                // is irrelevant only if applying the change once more has no effect.
+                if (writes == 1 && Arrays.equals(change.apply(now.bytes()), wanted)) {
+                    return version + 1;
+                }
+                throw failure;
             }
         }
     }
 
-    /** Whether a write whose answer was lost was made. */
-    private static boolean isThere(
-            Client client, String path, byte @Nullable [] wanted, int before, ClientException lost) {
-        Data now;
+    /** Reads the latest value after the response to a write was lost. */
+    private static Data readAfter(ClientException lost, Client client, Requests requests, String path) {
         try {
-            now = Requests.repeat(client, zk -> {
-                zk.sync(path);
-                return zk.get(path);
-            });
+            return requests.retry(() -> client.sync(path).thenCompose(synced -> client.get(path, null)));
         } catch (ClientException failure) {
-            throw Attempts.uncertain(lost, failure);
+            throw WriteAttempts.outcomeUnknown(lost, failure);
         }
-        if (now.stat().version() == before) {
-            return false;
-        }
-        if (now.stat().version() == before + 1) {
-            return Arrays.equals(now.bytes(), wanted);
-        }
-        throw lost;
     }
 
+    /** Stops following. A listener call that is already starting may still run. */
     @Override
     public void close() {
-        followed.close();
+        subscription.close();
     }
 }

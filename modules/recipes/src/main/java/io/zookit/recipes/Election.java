@@ -1,97 +1,89 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Client;
-import io.zookit.client.ClientException;
-import io.zookit.model.ErrorCode;
+import io.zookit.client.Data;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A candidate of an election: one leads at a time, and the next one follows when its session ends. */
+/** A candidate in a leader election. Candidates lead one at a time, in the order of joining, until they resign or their session ends. Thread-safe. */
 public final class Election implements AutoCloseable {
     private static final String CANDIDATE = "candidate-";
 
     private final Client client;
-    private final Turn turn;
+    private final WaitQueueEntry entry;
 
-    private Election(Client client, Turn turn) {
+    private Election(Client client, WaitQueueEntry entry) {
         this.client = client;
-        this.turn = turn;
+        this.entry = entry;
     }
 
     /**
-     * Stands as a candidate.
+     * Joins as a candidate, without waiting for the lead.
      *
-     * @param name by which others know this one
+     * @param name returned by {@link #leader} while this candidate leads
      */
     public static Election join(Client client, String path, String name) {
-        return new Election(
-                client, Turn.take(client, path, CANDIDATE, name.getBytes(StandardCharsets.UTF_8), Deadline.never()));
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        byte[] data = name.getBytes(StandardCharsets.UTF_8);
+        return new Election(client, WaitQueueEntry.append(client, requests, path, CANDIDATE, List.of(""), data));
     }
 
     /**
      * Waits until this candidate leads.
      *
-     * @throws IllegalStateException when it resigns meanwhile
+     * @throws IllegalStateException if it resigns first
      */
     public void awaitLead() throws InterruptedException {
-        turn.await(name -> true, Deadline.never());
+        awaitLead(Deadline.NO_LIMIT);
     }
 
     /**
-     * The same for a limited time; returns whether it leads.
+     * Waits for a limited time and returns whether this candidate leads.
      *
-     * @throws IllegalStateException when it resigns meanwhile
+     * @throws IllegalStateException if it resigns first
      */
     public boolean awaitLead(Duration patience) throws InterruptedException {
-        return turn.await(name -> true, Deadline.after(patience));
+        return entry.await(name -> true, Requests.waiting(client, patience));
     }
 
-    /** A number that is larger for each later leader: places that are written can refuse an earlier one by it. */
+    /** Returns the fencing token, which is larger for each later leader. */
     public long token() {
-        return turn.token();
+        return entry.token();
     }
 
-    /** Whether what this candidate knows is certain, as for {@link Lock#isCertain}: if not, another one may lead already. */
+    /**
+     * Returns whether this candidate certainly still has its position: it has not resigned and {@link Client#isSessionCertain} is true. This implies
+     * leadership only after {@link #awaitLead} has succeeded.
+     */
     public boolean isCertain() {
-        return client.isSessionCertain();
+        return entry.isCertain();
     }
 
-    /** Who leads, if there is any candidate. */
+    /** Returns the name of the leader, or empty if there is no candidate. */
     public static Optional<String> leader(Client client, String path) {
-        List<String> candidates = candidates(client, path);
-        while (!candidates.isEmpty()) {
-            String first = ZnodePath.child(path, candidates.get(0));
-            try {
-                byte[] name = Requests.repeat(client, zk -> zk.get(first)).bytes();
+        Requests requests = Requests.of(client);
+        while (true) {
+            // Servers remove the parent container some time after the last candidate.
+            List<String> candidates = requests.ifExists(() -> client.children(path, null))
+                    .map(SequentialNames::sorted)
+                    .orElse(List.of());
+            if (candidates.isEmpty()) {
+                return Optional.empty();
+            }
+            Optional<Data> first = requests.ifExists(() -> client.get(ZnodePath.child(path, candidates.get(0)), null));
+            if (first.isPresent()) {
+                byte[] name = first.get().bytes();
                 return Optional.of(name == null ? "" : new String(name, StandardCharsets.UTF_8));
-            } catch (ClientException failure) {
-                if (failure.code() != ErrorCode.NO_NODE) {
-                    throw failure;
-                }
-                candidates = candidates(client, path);
             }
-        }
-        return Optional.empty();
-    }
-
-    /** The first candidate creates the znode for all of them, and servers remove it some time after the last one. */
-    private static List<String> candidates(Client client, String path) {
-        try {
-            return Turn.names(client, path, Deadline.never());
-        } catch (ClientException failure) {
-            if (failure.code() == ErrorCode.NO_NODE) {
-                return List.of();
-            }
-            throw failure;
         }
     }
 
-    /** Resigns: the next candidate leads. */
+    /** Resigns without blocking, so that the next candidate leads. */
     @Override
     public void close() {
-        turn.close();
+        entry.close();
     }
 }

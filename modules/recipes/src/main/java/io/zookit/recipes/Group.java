@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Who is there: each member by a name of its own, with a text such as its address, as long as its session lasts. */
+/** Group membership. Each member has a unique name and a text such as its address, until it leaves or its session ends. Thread-safe. */
 public final class Group implements AutoCloseable {
-    private final Followed<SortedMap<String, String>> followed;
+    private final Subscription<SortedMap<String, String>> subscription;
     private volatile SortedMap<String, String> members = Collections.emptySortedMap();
 
     private Group(
@@ -32,8 +32,8 @@ public final class Group implements AutoCloseable {
             String path,
             Consumer<SortedMap<String, String>> listener,
             Consumer<ClientException> failed) {
-        Requests.ensure(client, path);
-        followed = Followed.begin(
+        Requests.of(client).ensure(path);
+        subscription = Subscription.start(
                 client,
                 path,
                 watcher -> read(client, path, watcher),
@@ -57,12 +57,11 @@ public final class Group implements AutoCloseable {
             this.czxid = czxid;
         }
 
-        /** Leaves the group: at once, or as soon as there is a connection. Once is enough; after that, the name may be that of another member. */
+        /** Leaves the group without blocking. Further calls have no effect. */
         @Override
         public void close() {
             if (!closed.getAndSet(true)) {
-                // Another session may have the name by the time a lost answer is known to be lost.
-                Requests.remove(client, path, czxid);
+                Cleanup.deleteOwned(client, path, czxid);
             }
         }
     }
@@ -74,29 +73,31 @@ public final class Group implements AutoCloseable {
      */
     public static Optional<Member> join(Client client, String path, String name, String text) {
         String own = ZnodePath.child(path, name);
-        // Whether the name may be taken by this very call, whose first answer was lost.
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        RetryLimit limit = requests.retryLimit();
+        // Whether an attempt of this call, whose response was lost, may have taken the name.
         boolean open = false;
         try {
             while (true) {
                 boolean before = open;
                 try {
                     open = true;
-                    client.blocking().create(own, text.getBytes(StandardCharsets.UTF_8), CreateMode.EPHEMERAL);
+                    requests.await(client.create(own, text.getBytes(StandardCharsets.UTF_8), CreateMode.EPHEMERAL));
                 } catch (ClientException failure) {
                     open = before || failure.mayHaveHappened();
                     if (failure.code() == ErrorCode.NO_NODE) {
-                        Requests.ensure(client, path);
+                        requests.ensure(path);
                         continue;
                     }
                     if (failure.code() != ErrorCode.NODE_EXISTS) {
-                        Requests.checkLost(failure);
+                        limit.check(failure);
                         continue;
                     }
                     if (!before) {
                         return Optional.empty();
                     }
                 }
-                Optional<Stat> there = Requests.repeat(client, zk -> zk.stat(own, null));
+                Optional<Stat> there = requests.ifExists(() -> client.stat(own, null));
                 if (there.isPresent()) {
                     return isOwn(client, there.get())
                             ? Optional.of(new Member(client, own, there.get().czxid()))
@@ -105,8 +106,8 @@ public final class Group implements AutoCloseable {
             }
         } catch (RuntimeException failure) {
             if (open) {
-                // An interrupt, say: the name would be taken, and by no member.
-                Requests.removeIf(client, own, stat -> isOwn(client, stat));
+                // Otherwise the name would stay taken without a member.
+                Cleanup.deleteIf(client, own, stat -> isOwn(client, stat));
             }
             throw failure;
         }
@@ -117,10 +118,10 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Follows who is there until it is closed.
+     * Follows the membership until it is closed. Both listeners run on the client's callback thread, one call at a time.
      *
-     * @param listener hears all members with their texts at once and after each coming and going, on the client's thread of answers
-     * @param failed hears why the group is followed no more
+     * @param listener receives all members with their texts before this method returns, and again after members join or leave, in order
+     * @param failed receives the failure that ends the subscription
      */
     public static Group follow(
             Client client,
@@ -130,7 +131,7 @@ public final class Group implements AutoCloseable {
         return new Group(client, path, listener, failed);
     }
 
-    /** All members with their texts, as they were heard last. */
+    /** Returns the members and their texts as last received. */
     public SortedMap<String, String> members() {
         return members;
     }
@@ -154,7 +155,7 @@ public final class Group implements AutoCloseable {
     }
 
     private static boolean isMissing(Throwable failure) {
-        return Requests.cause(failure) instanceof ClientException known && known.code() == ErrorCode.NO_NODE;
+        return Backoff.hasCode(failure, ErrorCode.NO_NODE);
     }
 
     private static CompletableFuture<SortedMap<String, String>> readMembers(
@@ -170,7 +171,7 @@ public final class Group implements AutoCloseable {
         });
     }
 
-    /** A member that has left since is known to none. */
+    /** Returns empty for a member that has left since the children were listed. */
     private static Optional<String> text(@Nullable Data data, @Nullable Throwable failure) {
         if (data != null) {
             return Optional.of(data.bytes() == null ? "" : new String(data.bytes(), StandardCharsets.UTF_8));
@@ -187,12 +188,12 @@ public final class Group implements AutoCloseable {
             Map.Entry<String, Optional<String>> member = text.join();
             member.getValue().ifPresent(known -> members.put(member.getKey(), known));
         }
-        // The listener and all who ask for the members get this very map.
+        // The listener and all callers of members() share this map.
         return Collections.unmodifiableSortedMap(members);
     }
 
     @Override
     public void close() {
-        followed.close();
+        subscription.close();
     }
 }

@@ -2,83 +2,120 @@ package io.zookit.recipes;
 
 import io.zookit.client.Client;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
- * A lock that is held, by one session or shared by several readers. It is given in the order of asking.
+ * A held distributed lock, either exclusive or shared among readers. Requests are granted in order of arrival. Thread-safe.
  *
- * <p>No lock in a network is certain: a holder that stands still for long loses its session, and with it the lock, and learns of it later. Where that
- * would do harm, send {@link #token} along with each write, and have the place that is written refuse a smaller one than it has seen.
+ * <p>The lock is <em>not reentrant</em>: every call is a separate contender, so a thread that requests a lock it already holds waits for itself.
+ *
+ * <p>A holder that is paused or disconnected for long loses its session and the lock, and learns of it later. Check {@link #isCertain} before each
+ * piece of work. Where a late write would do harm, send {@link #token} with it, and let the resource reject tokens below the highest it has seen.
+ *
+ * <p>On the same path, this lock and the locks of Curator and kazoo exclude each other; {@code docs/recipes.md} lists the pairings.
  */
 public final class Lock implements AutoCloseable {
-    private static final String WRITER = "write-";
-    private static final String READER = "read-";
+    /**
+     * Other libraries recognize a contender by the text directly before the sequence number, and each expects a different text. A contender
+     * therefore creates three znodes in one transaction: for Curator's mutex, for kazoo, and for Curator's read-write lock. Each library orders the
+     * znode meant for it correctly. kazoo skips the other two, and Curator sorts them last because they start with a letter. Earlier releases of
+     * this class use only the prefix and the number.
+     */
+    private enum Mode {
+        EXCLUSIVE("write-", "lock-", "__lock__", "__WRIT__"),
+        SHARED("read-", "lock-", "__rlock__", "__READ__");
 
-    private final Client client;
-    private final Turn turn;
+        private final String prefix;
+        private final String curatorMutex;
+        private final String kazoo;
+        private final String curatorReadWrite;
 
-    private Lock(Client client, Turn turn) {
-        this.client = client;
-        this.turn = turn;
+        Mode(String prefix, String curatorMutex, String kazoo, String curatorReadWrite) {
+            this.prefix = prefix;
+            this.curatorMutex = curatorMutex;
+            this.kazoo = kazoo;
+            this.curatorReadWrite = curatorReadWrite;
+        }
+
+        List<String> suffixes() {
+            return List.of(curatorMutex, kazoo, curatorReadWrite);
+        }
     }
 
-    /** Waits until no other session holds the lock. */
+    /** Matches the readers of this class, kazoo and Curator. Any other contender is treated as a writer. */
+    private static final Pattern READER = Pattern.compile("^read-|(__rlock__|__READ__)[0-9]{10}$");
+
+    private final WaitQueueEntry entry;
+
+    private Lock(WaitQueueEntry entry) {
+        this.entry = entry;
+    }
+
+    /** Waits until the lock has no other holder. */
     public static Lock exclusive(Client client, String path) throws InterruptedException {
         return exclusive(client, path, Deadline.NO_LIMIT).orElseThrow();
     }
 
-    /** The same for a limited time; empty when it is over, and without a server some seconds later. None at all takes a lock that is free. */
+    /**
+     * Waits for a limited time until the lock has no other holder. A zero timeout acquires a free lock.
+     *
+     * @return empty after the timeout, or a few seconds later if no server responds
+     */
     public static Optional<Lock> exclusive(Client client, String path, Duration patience) throws InterruptedException {
-        return acquire(client, path, WRITER, patience);
+        return acquire(client, path, Mode.EXCLUSIVE, patience);
     }
 
-    /** Waits until no session holds the lock for itself. Others may share it. */
+    /** Waits until the lock has no exclusive holder. */
     public static Lock shared(Client client, String path) throws InterruptedException {
         return shared(client, path, Deadline.NO_LIMIT).orElseThrow();
     }
 
-    /** The same for a limited time; empty when it is over. */
+    /** Waits for a limited time until the lock has no exclusive holder. Returns empty after the timeout. */
     public static Optional<Lock> shared(Client client, String path, Duration patience) throws InterruptedException {
-        return acquire(client, path, READER, patience);
+        return acquire(client, path, Mode.SHARED, patience);
     }
 
-    private static Optional<Lock> acquire(Client client, String path, String kind, Duration patience)
+    private static Optional<Lock> acquire(Client client, String path, Mode mode, Duration timeout)
             throws InterruptedException {
-        Deadline deadline = Deadline.after(patience);
-        Turn turn;
+        Requests requests = Requests.waiting(client, timeout);
+        WaitQueueEntry entry;
         try {
-            turn = Turn.take(client, path, kind, null, deadline);
-        } catch (Deadline.OverException over) {
+            entry = WaitQueueEntry.append(client, requests, path, mode.prefix, mode.suffixes(), null);
+        } catch (Deadline.ExceededException exceeded) {
             return Optional.empty();
         }
+        Predicate<String> conflicts =
+                name -> mode == Mode.EXCLUSIVE || !READER.matcher(name).find();
         boolean acquired = false;
         try {
-            acquired = turn.await(name -> kind.equals(WRITER) || name.startsWith(WRITER), deadline);
-            return acquired ? Optional.of(new Lock(client, turn)) : Optional.empty();
+            acquired = entry.await(conflicts, requests);
+            return acquired ? Optional.of(new Lock(entry)) : Optional.empty();
         } finally {
             if (!acquired) {
-                turn.close();
+                entry.close();
             }
         }
     }
 
-    /** A number that is larger for each later holder. */
+    /** Returns the fencing token, which is larger for each later holder. */
     public long token() {
-        return turn.token();
+        return entry.token();
     }
 
     /**
-     * Whether the lock is held for certain. It is not while no server serves the client, and when none was heard for two thirds of the session's
-     * timeout: the servers give the lock to the next one after the whole of it. To learn of the session's end takes longer. A timeout below
-     * {@code syncLimit} ticks leaves a case in which this is true for too long: {@link Client#isSessionCertain}.
+     * Returns whether the lock is certainly still held: {@link #close} has not been called and {@link Client#isSessionCertain} is true. The result
+     * turns false before the servers can grant the lock to another session.
      */
     public boolean isCertain() {
-        return client.isSessionCertain();
+        return entry.isCertain();
     }
 
-    /** Releases the lock: at once, or as soon as there is a connection. */
+    /** Releases the lock without blocking. Without a connection, the release takes effect after the client reconnects or its session expires. */
     @Override
     public void close() {
-        turn.close();
+        entry.close();
     }
 }

@@ -4,24 +4,25 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 
-/** Numbers that are given out once, for names that must not meet. One znode is enough, however many there are. */
+/** A sequence generator. It returns unique numbers and stores only one znode, whose data version is the counter. */
 public final class Numbers {
     private Numbers() {}
 
     /**
-     * A number that no client has had from this znode. They rise, and one may be left out when an answer is lost.
+     * Returns a number that is larger than every number returned from this znode before. A lost response leaves a gap.
      *
-     * @throws ClientException when the znode may not be written, or the session is over
+     * @throws ClientException if the znode is not writable, the session has ended, or the connection was lost repeatedly
      */
     public static int next(Client client, String path) {
-        Attempts attempts = new Attempts();
+        Requests requests = Requests.of(client);
+        WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {
-                // Each write raises the version by one.
-                return client.blocking().set(path, null, Client.ANY_VERSION).version();
+                return requests.await(client.set(path, null, Client.ANY_VERSION))
+                        .version();
             } catch (ClientException failure) {
                 if (failure.code() == ErrorCode.NO_NODE) {
-                    Requests.ensurePersistent(client, path);
+                    requests.ensurePersistent(path);
                 } else {
                     attempts.failed(failure);
                 }

@@ -1,258 +1,202 @@
 package io.zookit.recipes;
 
-import io.zookit.client.BlockingClient;
+import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
-import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Requests that go on after a lost connection, and never do twice what was asked for once. */
+/**
+ * The blocking requests of one recipe call, with retries after connection losses. Every method that blocks throws {@link ClientException} when a
+ * request fails for good, and {@link Deadline.ExceededException} when a response does not arrive in time.
+ */
 final class Requests {
-    /** Before a server that has too much to do is asked again. */
-    private static final int PAUSE_MILLIS = 200;
+    /**
+     * Extra time for each response. A timeout limits the wait for other clients: a caller with a zero timeout still wants to know whether a lock is
+     * free, and its client may still be connecting.
+     */
+    private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private Requests() {}
+    private final Client client;
+    private final Deadline deadline;
+    private final boolean waitsForSession;
 
-    /** Asks until there is an answer. Only for what can be asked twice. */
-    static <T> T repeat(Client client, Function<BlockingClient, T> request) {
+    private Requests(Client client, Duration timeout, boolean waitsForSession) {
+        this.client = client;
+        this.deadline = new Deadline(client.environment(), timeout);
+        this.waitsForSession = waitsForSession;
+    }
+
+    /** For a call that does not wait for other clients. */
+    static Requests of(Client client) {
+        return new Requests(client, Deadline.NO_LIMIT, false);
+    }
+
+    /** For a call that waits for other clients. It waits equally long for the client's first connection. */
+    static Requests waiting(Client client, Duration timeout) {
+        return new Requests(client, timeout, true);
+    }
+
+    Deadline deadline() {
+        return deadline;
+    }
+
+    /** Returns a fresh limit for one request. */
+    RetryLimit retryLimit() {
+        return new RetryLimit(this::isWaitingForSession);
+    }
+
+    private boolean isWaitingForSession() {
+        if (!waitsForSession || client.sessionId() != 0) {
+            return false;
+        }
+        if (deadline.remainingNanos() + RESPONSE_NANOS <= 0) {
+            throw new Deadline.ExceededException();
+        }
+        return true;
+    }
+
+    /** Waits for one response. After a timeout or an interrupt the request may still be executed. */
+    <T> T await(CompletableFuture<T> response) {
+        try {
+            if (!client.environment().await(response, Math.max(0, deadline.remainingNanos()) + RESPONSE_NANOS)) {
+                throw new Deadline.ExceededException();
+            }
+        } catch (InterruptedException interrupted) {
+            // Client.await reports the interrupt.
+            Thread.currentThread().interrupt();
+        }
+        return Client.await(response);
+    }
+
+    /** Sends an idempotent request and retries it after connection losses. */
+    <T> T retry(Supplier<CompletableFuture<T>> request) {
+        RetryLimit limit = retryLimit();
         while (true) {
             try {
-                return request.apply(client.blocking());
+                return await(request.get());
             } catch (ClientException failure) {
-                checkLost(failure);
+                limit.check(failure);
             }
         }
     }
 
-    /**
-     * The same until a deadline.
-     *
-     * @throws Deadline.OverException when there is no answer in time
-     */
-    static <T> T repeat(Deadline deadline, Supplier<CompletableFuture<T>> request) {
-        while (true) {
-            try {
-                return deadline.await(request.get());
-            } catch (ClientException failure) {
-                checkLost(failure);
-            }
-        }
-    }
-
-    /**
-     * Returns when a connection was lost, so that the caller can go on.
-     *
-     * @throws ClientException every other failure, and the end of a thread that was interrupted
-     */
-    static void checkLost(ClientException failure) {
-        if (!isLost(failure)) {
-            throw failure;
-        }
-    }
-
-    /** Whether a connection was lost, and the thread that waits for the answer is to go on. */
-    static boolean isLost(ClientException failure) {
-        return failure.code() == ErrorCode.CONNECTION_LOSS
-                && !Thread.currentThread().isInterrupted();
-    }
-
-    /**
-     * Creates an ephemeral sequential znode once, also when the answer is lost: it bears a mark by which it is found again. No other session
-     * deletes it meanwhile.
-     *
-     * @param kind what its name begins with
-     * @return its path
-     * @throws Deadline.OverException when there is no answer in time; then the znode goes as soon as there is a connection
-     */
-    static String createOnce(Client client, String parent, String kind, byte @Nullable [] data, Deadline deadline) {
-        String mark = kind + UUID.randomUUID() + "-";
-        boolean open = false;
+    /** Like {@link #retry}, but returns empty if the znode does not exist. */
+    <T> Optional<T> ifExists(Supplier<CompletableFuture<T>> request) {
         try {
-            while (true) {
-                try {
-                    open = true;
-                    return deadline.await(
-                            client.create(ZnodePath.child(parent, mark), data, CreateMode.EPHEMERAL_SEQUENTIAL));
-                } catch (ClientException failure) {
-                    open = failure.mayHaveHappened();
-                    if (failure.code() == ErrorCode.NO_NODE) {
-                        ensure(client, parent, deadline);
-                        continue;
-                    }
-                    checkLost(failure);
-                }
-                Optional<String> created = open ? find(client, parent, mark, deadline) : Optional.empty();
-                open = false;
-                if (created.isPresent()) {
-                    return created.get();
-                }
-            }
-        } catch (RuntimeException failure) {
-            if (open) {
-                // It may be there all the same, and others would wait for it.
-                removeMarked(client, parent, mark);
-            }
-            throw failure;
-        }
-    }
-
-    /** The server may be behind the one that has created it. */
-    private static Optional<String> find(Client client, String parent, String mark, Deadline deadline) {
-        try {
-            return repeat(deadline, () -> client.sync(parent).thenCompose(synced -> client.children(parent, null)))
-                    .names()
-                    .stream()
-                    .filter(name -> name.startsWith(mark))
-                    .map(name -> ZnodePath.child(parent, name))
-                    .findFirst();
+            return Optional.of(retry(request));
         } catch (ClientException failure) {
             if (failure.code() == ErrorCode.NO_NODE) {
-                // That is what the lost answer has said.
                 return Optional.empty();
             }
             throw failure;
         }
     }
 
-    private static void removeMarked(Client client, String parent, String mark) {
-        var unused = client.sync(parent)
-                .thenCompose(synced -> client.children(parent, null))
-                .whenComplete((children, failure) -> {
-                    if (failure == null) {
-                        children.names().stream()
-                                .filter(name -> name.startsWith(mark))
-                                .forEach(name -> remove(client, ZnodePath.child(parent, name)));
-                    } else if (isPassing(failure)) {
-                        later(client, failure, () -> removeMarked(client, parent, mark));
-                    }
-                });
-    }
-
     /**
-     * Deletes a znode without waiting for it, as soon as there is a connection. An ephemeral one is gone with the session at the latest.
+     * Creates ephemeral sequential znodes in one transaction, exactly once. Their names contain a unique id, by which they are found after a lost
+     * response. If this method throws, any znodes it created are deleted in the background.
      *
-     * @param path one that no other znode will ever have
+     * @param prefix the start of every name
+     * @param suffixes for each znode, the text between the id and the sequence number
+     * @return the paths, in the order of their sequence numbers
      */
-    static void remove(Client client, String path) {
-        delete(client, path, () -> remove(client, path));
-    }
-
-    /**
-     * The same for a znode whose path another session can take as soon as it is gone: when the answer is lost, that one stays.
-     *
-     * @param czxid of the znode that is meant
-     */
-    static void remove(Client client, String path, long czxid) {
-        delete(client, path, () -> removeIf(client, path, stat -> stat.czxid() == czxid));
-    }
-
-    /** The same, with a look at the znode first. */
-    static void removeIf(Client client, String path, Predicate<Stat> meant) {
-        // The server may be behind the one that has deleted it.
-        var unused = client.sync(path)
-                .thenCompose(synced -> client.stat(path, null))
-                .whenComplete((stat, failure) -> {
-                    if (failure != null && isPassing(failure)) {
-                        later(client, failure, () -> removeIf(client, path, meant));
-                    } else if (failure == null && meant.test(stat)) {
-                        delete(client, path, () -> removeIf(client, path, meant));
+    List<String> createOnce(String parent, String prefix, List<String> suffixes, byte @Nullable [] data) {
+        String unique = prefix + client.environment().randomUuid() + "-";
+        List<Change> creates = suffixes.stream()
+                .<Change>map(suffix -> new Change.Create(
+                        ZnodePath.child(parent, unique + suffix),
+                        data,
+                        CreateMode.EPHEMERAL_SEQUENTIAL,
+                        Acl.OPEN_UNSAFE,
+                        0))
+                .toList();
+        RetryLimit limit = retryLimit();
+        boolean mayExist = false;
+        try {
+            while (true) {
+                try {
+                    mayExist = true;
+                    return await(client.multi(creates)).stream()
+                            .map(Change.Result::path)
+                            .toList();
+                } catch (ClientException failure) {
+                    mayExist = failure.mayHaveHappened();
+                    if (failure.code() == ErrorCode.NO_NODE) {
+                        ensure(parent);
+                        continue;
                     }
-                });
-    }
-
-    private static void delete(Client client, String path, Runnable again) {
-        var unused = client.delete(path, Client.ANY_VERSION).whenComplete((deleted, failure) -> {
-            if (failure != null && isPassing(failure)) {
-                later(client, failure, again);
+                    limit.check(failure);
+                }
+                List<String> created = mayExist ? find(parent, unique) : List.of();
+                mayExist = false;
+                if (!created.isEmpty()) {
+                    return created;
+                }
             }
-        });
-    }
-
-    /** What a request that no thread waits for has failed with. */
-    static @Nullable Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
-    }
-
-    /** Whether the same request can succeed later: there was no connection, or the server had too much to do. */
-    static boolean isPassing(Throwable failure) {
-        return cause(failure) instanceof ClientException known
-                && switch (known.code()) {
-                    case CONNECTION_LOSS, THROTTLED_OP, OPERATION_TIMEOUT, REQUEST_TIMEOUT -> true;
-                    default -> false;
-                };
-    }
-
-    /** Asks again on the thread of answers: at once when the connection was lost, because the client itself waits for the next one. */
-    static void later(Client client, Throwable failure, Runnable request) {
-        if (cause(failure) instanceof ClientException known && known.code() == ErrorCode.CONNECTION_LOSS) {
-            request.run();
-        } else {
-            CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, client::later)
-                    .execute(request);
+        } catch (RuntimeException failure) {
+            if (mayExist) {
+                Cleanup.deleteByPrefix(client, parent, unique);
+            }
+            throw failure;
         }
     }
 
-    /** Creates a znode and all above it that are missing. It goes by itself when it is no longer used, if the server knows such znodes. */
-    static void ensure(Client client, String path) {
-        ensure(client, path, Deadline.never());
+    /** Syncs first, because the connected server may lag behind the one that executed the create. */
+    private List<String> find(String parent, String prefix) {
+        return ifExists(() -> client.sync(parent).thenCompose(synced -> client.children(parent, null)))
+                .map(SequentialNames::sorted)
+                .orElse(List.of())
+                .stream()
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> ZnodePath.child(parent, name))
+                .toList();
     }
 
-    /**
-     * The same until a deadline.
-     *
-     * @throws Deadline.OverException when there is no answer in time
-     */
-    static void ensure(Client client, String path, Deadline deadline) {
-        while (!isThere(client, path, deadline)) {
-            ensure(client, ZnodePath.parent(path), deadline);
+    /** Creates a znode and its missing ancestors: as containers, or as persistent znodes if the server has no containers. */
+    void ensure(String path) {
+        while (!exists(path)) {
+            ensure(ZnodePath.parent(path));
             try {
-                create(client, path, CreateMode.CONTAINER, deadline);
+                create(path, CreateMode.CONTAINER);
             } catch (ClientException failure) {
                 if (failure.code() != ErrorCode.UNIMPLEMENTED) {
                     throw failure;
                 }
-                create(client, path, CreateMode.PERSISTENT, deadline);
+                create(path, CreateMode.PERSISTENT);
             }
         }
     }
 
-    private static boolean isThere(Client client, String path, Deadline deadline) {
-        try {
-            repeat(deadline, () -> client.stat(path, null));
+    /** Like {@link #ensure}, but the znode itself is persistent. */
+    void ensurePersistent(String path) {
+        ensure(ZnodePath.parent(path));
+        create(path, CreateMode.PERSISTENT);
+    }
+
+    private boolean exists(String path) {
+        if (path.equals(ZnodePath.ROOT)) {
+            // Throws if the client's chroot does not exist, which the client cannot create.
+            retry(() -> client.stat(path, null));
             return true;
-        } catch (ClientException failure) {
-            // The root is missing where a client has a chroot that was never created: there is nothing above it to
-            // begin with.
-            if (failure.code() != ErrorCode.NO_NODE || path.equals(ZnodePath.ROOT)) {
-                throw failure;
-            }
-            return false;
         }
+        return ifExists(() -> client.stat(path, null)).isPresent();
     }
 
-    /** The same for a znode that stays. */
-    static void ensurePersistent(Client client, String path) {
-        ensure(client, ZnodePath.parent(path));
-        create(client, path, CreateMode.PERSISTENT, Deadline.never());
-    }
-
-    private static void create(Client client, String path, CreateMode mode, Deadline deadline) {
+    private void create(String path, CreateMode mode) {
         try {
-            repeat(deadline, () -> client.create(path, null, mode));
+            retry(() -> client.create(path, null, mode));
         } catch (ClientException failure) {
-            // Another client has created it, or this one before its answer was lost; or the server has removed its
-            // parent, which was empty.
+            // NO_NODE: the server has just removed the empty parent container. The caller checks again.
             if (failure.code() != ErrorCode.NODE_EXISTS && failure.code() != ErrorCode.NO_NODE) {
                 throw failure;
             }

@@ -1,26 +1,26 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Change;
+import io.zookit.client.Children;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
-import io.zookit.client.WatchEvent;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work in the order in which it was put. Each item is given to one consumer; when that one dies before it is done, to the next. So an item may be
- * begun twice, and is done at most once. Good for a few thousand items; it is no message broker.
+ * A FIFO work queue. Each item has one consumer at a time, and passes to the next if that consumer's session ends first. An item may therefore be
+ * started more than once, but is completed at most once. Suited to a few thousand items; it is not a message broker. Thread-safe.
+ *
+ * <p>Putting and claiming each create an ephemeral <em>marker</em> with a unique name in the same transaction. After a lost response, the marker
+ * shows whether that transaction was executed. Completing and releasing delete the marker, so they cannot affect another consumer's claim.
  */
 public final class WorkQueue {
     private static final String ITEM = "item-";
@@ -30,7 +30,7 @@ public final class WorkQueue {
     private final String path;
 
     /**
-     * @param path the znode whose children the items are
+     * @param path the parent znode of the items
      */
     public WorkQueue(Client client, String path) {
         this.client = client;
@@ -38,215 +38,207 @@ public final class WorkQueue {
     }
 
     /**
-     * Adds an item at the end, once.
+     * Appends an item. If this method returns, the item was stored exactly once.
      *
-     * @throws ClientException when it was not added; with {@link ClientException#mayHaveHappened} it may have been, because the answer was lost and
-     *     the session has ended since
+     * @throws ClientException if the item was not stored, or, with {@link ClientException#mayHaveHappened}, if the outcome is unknown. {@code
+     *     NODE_EXISTS} means that the parent's sequence counter is behind its children, as after a copy that did not preserve the counter
      */
     public void put(byte @Nullable [] data) {
-        // When the answer is lost the item may be done and gone already: what stays is a mark that only this session
-        // can delete.
-        String mark = ZnodePath.child(path, "put-" + UUID.randomUUID());
-        List<Change> together = List.of(
-                new Change.Create(mark, null, CreateMode.EPHEMERAL, Acl.OPEN_UNSAFE, 0),
+        // The item itself is no evidence after a lost response: a consumer may have completed it already.
+        String marker = ZnodePath.child(path, "put-" + client.environment().randomUuid());
+        boolean markerMayExist = true;
+        try {
+            store(marker, data);
+        } catch (ClientException failure) {
+            markerMayExist = failure.mayHaveHappened();
+            throw failure;
+        } finally {
+            if (markerMayExist) {
+                Cleanup.delete(client, List.of(marker));
+            }
+        }
+    }
+
+    private void store(String marker, byte @Nullable [] data) {
+        List<Change> creates = List.of(
+                ephemeral(marker),
                 new Change.Create(
                         ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, Acl.OPEN_UNSAFE, 0));
-        Attempts attempts = new Attempts();
-        try {
-            boolean put = false;
-            while (!put) {
-                put = put(together, attempts);
+        Requests requests = Requests.of(client);
+        WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
+        while (true) {
+            try {
+                requests.await(client.multi(creates));
+                return;
+            } catch (ClientException failure) {
+                if (isAt(failure, ErrorCode.NODE_EXISTS, marker)) {
+                    // An earlier attempt stored the item.
+                    return;
+                } else if (failure.code() == ErrorCode.NO_NODE) {
+                    requests.ensure(path);
+                } else {
+                    attempts.failed(failure);
+                }
             }
-        } finally {
-            Requests.remove(client, mark);
         }
     }
 
-    /** Whether it is there; if not, it has to be put again. */
-    private boolean put(List<Change> together, Attempts attempts) {
-        try {
-            client.blocking().multi(together);
-            return true;
-        } catch (ClientException failure) {
-            if (failure.code() == ErrorCode.NODE_EXISTS) {
-                return true;
-            }
-            if (failure.code() == ErrorCode.NO_NODE) {
-                Requests.ensure(client, path);
-            } else {
-                attempts.failed(failure);
-            }
-            return false;
-        }
-    }
-
-    /** Waits for the oldest item that no consumer works at. */
+    /** Waits for the oldest unclaimed item and claims it. */
     public Item take() throws InterruptedException {
         return take(Deadline.NO_LIMIT).orElseThrow();
     }
 
-    /** The same for a limited time; empty when it is over. */
+    /** Waits for a limited time for the oldest unclaimed item and claims it. Returns empty after the timeout. */
     public Optional<Item> take(Duration patience) throws InterruptedException {
-        Deadline deadline = Deadline.after(patience);
-        try (Bell bell = new Bell(client, deadline)) {
-            while (true) {
-                for (String name : names(bell, deadline)) {
+        Requests requests = Requests.waiting(client, patience);
+        try (ChangeSignal signal = new ChangeSignal(client, requests.deadline())) {
+            do {
+                for (String name : names(signal, requests)) {
                     Optional<Item> item = name.startsWith(ITEM)
-                            ? claim(ZnodePath.child(path, name), bell, deadline)
+                            ? claim(ZnodePath.child(path, name), signal, requests)
                             : Optional.empty();
                     if (item.isPresent()) {
                         return item;
                     }
                 }
-                if (!bell.await()) {
-                    return Optional.empty();
-                }
-            }
-        } catch (Deadline.OverException over) {
+            } while (signal.await());
+            return Optional.empty();
+        } catch (Deadline.ExceededException exceeded) {
             return Optional.empty();
         }
     }
 
-    /** In order. What comes later rings, and so does the end of the queue: servers remove it some time after its last item. */
-    private List<String> names(Bell bell, Deadline deadline) {
+    /** Lists and watches the children. Recreates the parent, which servers remove some time after the last item. */
+    private List<String> names(ChangeSignal signal, Requests requests) {
         while (true) {
-            try {
-                return Turn.inOrder(Requests.repeat(deadline, () -> client.children(path, bell.at(path))));
-            } catch (ClientException failure) {
-                if (failure.code() != ErrorCode.NO_NODE) {
-                    throw failure;
-                }
-                Requests.ensure(client, path, deadline);
+            Optional<Children> children = requests.ifExists(() -> client.children(path, signal.watcher(path)));
+            if (children.isPresent()) {
+                return SequentialNames.sorted(children.get());
             }
+            requests.ensure(path);
         }
     }
 
-    /** Empty when another consumer has the item, or has done it; its end rings. */
-    private Optional<Item> claim(String item, Bell bell, Deadline deadline) {
-        // By this a claim is known for this one when the answer to its creation was lost.
-        byte[] mark = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
-        try {
-            return claim(item, mark, bell, deadline);
-        } catch (RuntimeException failure) {
-            // An interrupt, say. With the claim there and no consumer, the item would lie until the session ends.
-            removeClaim(ZnodePath.child(item, CLAIM), mark);
-            throw failure;
-        }
-    }
-
-    private void removeClaim(String claim, byte[] mark) {
-        var unused = client.sync(claim)
-                .thenCompose(synced -> client.get(claim, null))
-                .whenComplete((made, failure) -> {
-                    if (failure != null && Requests.isPassing(failure)) {
-                        Requests.later(client, failure, () -> removeClaim(claim, mark));
-                    } else if (failure == null && Arrays.equals(made.bytes(), mark)) {
-                        Requests.remove(client, claim, made.stat().czxid());
-                    }
-                });
-    }
-
-    private Optional<Item> claim(String item, byte[] mark, Bell bell, Deadline deadline) {
+    /** Returns empty if the item is completed or claimed. In the second case the other consumer's claim is watched. */
+    private Optional<Item> claim(String item, ChangeSignal signal, Requests requests) {
         String claim = ZnodePath.child(item, CLAIM);
-        while (true) {
-            Optional<Data> made = get(claim, bell.at(claim), deadline);
-            if (made.isPresent() && !Arrays.equals(made.get().bytes(), mark)) {
-                return Optional.empty();
-            }
-            Optional<Data> work = made.isPresent() ? get(item, null, deadline) : Optional.empty();
-            if (work.isPresent()) {
-                return Optional.of(new Item(
-                        client, item, work.get().bytes(), made.get().stat().czxid()));
-            }
+        String marker = claim + "-" + client.environment().randomUuid();
+        while (requests.ifExists(() -> client.get(claim, signal.watcher(claim))).isEmpty()) {
             try {
-                deadline.await(client.create(claim, mark, CreateMode.EPHEMERAL));
-            } catch (ClientException failure) {
-                if (failure.code() == ErrorCode.NO_NODE) {
-                    return Optional.empty();
+                if (createClaim(marker, claim, requests)) {
+                    long token = requests.retry(() -> client.stat(marker, null)).czxid();
+                    Data work = requests.retry(() -> client.get(item, null));
+                    return Optional.of(new Item(client, item, marker, work.bytes(), token));
                 }
-                if (failure.code() != ErrorCode.NODE_EXISTS) {
-                    Requests.checkLost(failure);
+            } catch (RuntimeException failure) {
+                if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
+                    break;
                 }
+                // A claim without a consumer would block the item until the session ends.
+                Cleanup.delete(client, List.of(marker), List.of(claim));
+                throw failure;
             }
         }
+        return Optional.empty();
     }
 
-    private Optional<Data> get(String znode, @Nullable Consumer<WatchEvent> watcher, Deadline deadline) {
+    /** Returns false if another consumer was faster. */
+    private boolean createClaim(String marker, String claim, Requests requests) {
         try {
-            return Optional.of(Requests.repeat(deadline, () -> client.get(znode, watcher)));
+            requests.retry(() -> client.multi(List.of(ephemeral(marker), ephemeral(claim))));
+            return true;
         } catch (ClientException failure) {
-            if (failure.code() == ErrorCode.NO_NODE) {
-                return Optional.empty();
+            if (failure.code() != ErrorCode.NODE_EXISTS) {
+                throw failure;
             }
-            throw failure;
+            return failure.path().equals(marker);
         }
     }
 
-    /** An item that this client works at. */
+    private static Change ephemeral(String path) {
+        return new Change.Create(path, null, CreateMode.EPHEMERAL, Acl.OPEN_UNSAFE, 0);
+    }
+
+    private static boolean isAt(ClientException failure, ErrorCode code, String path) {
+        return failure.code() == code && failure.path().equals(path);
+    }
+
+    /** An item that this client has claimed. One thread at a time may call {@link #done}; any thread may call {@link #close}. */
     public static final class Item implements AutoCloseable {
         private final Client client;
         private final String item;
+        private final String claim;
+        private final String marker;
         private final byte @Nullable [] data;
         private final long token;
-        private final Attempts attempts = new Attempts();
-        private boolean over;
+        /** Set once the claim is completed, lost or released. */
+        private final AtomicBoolean ended = new AtomicBoolean();
+        /** The failure of an earlier call of {@link #done} whose outcome is unknown. */
+        private @Nullable ClientException unresolved;
 
-        private Item(Client client, String item, byte @Nullable [] data, long token) {
+        private Item(Client client, String item, String marker, byte @Nullable [] data, long token) {
             this.client = client;
             this.item = item;
+            this.claim = ZnodePath.child(item, CLAIM);
+            this.marker = marker;
             this.data = data;
             this.token = token;
         }
 
-        /** What was put. */
+        /** Returns the data that was passed to {@link WorkQueue#put}. */
         public byte @Nullable [] data() {
             return data;
         }
 
-        /** A number that is larger for each later consumer of the same item. */
+        /** Returns the fencing token, which is larger for each later consumer of the same item. */
         public long token() {
             return token;
         }
 
         /**
-         * The work is done: the item is gone.
+         * Completes the item and removes it from the queue.
          *
-         * @return false when the session had lost the item, and another consumer may do it again
-         * @throws ClientException with {@link ClientException#mayHaveHappened} when the answer was lost and the session has ended since: whether
-         *     another consumer does it again is open
+         * @return false if this consumer no longer holds the item: the session has ended, or the item was closed or completed before
+         * @throws ClientException with {@link ClientException#mayHaveHappened} if the outcome is unknown. Another call may still determine it
          */
         public boolean done() {
-            while (true) {
+            Requests requests = Requests.of(client);
+            RetryLimit limit = requests.retryLimit();
+            List<Change> deletes =
+                    List.of(new Change.Delete(marker), new Change.Delete(claim), new Change.Delete(item));
+            while (unresolved != null || !ended.get()) {
                 try {
-                    client.blocking()
-                            .multi(List.of(new Change.Delete(ZnodePath.child(item, CLAIM)), new Change.Delete(item)));
-                    over = true;
+                    requests.await(client.multi(deletes));
+                    unresolved = null;
+                    ended.set(true);
                     return true;
                 } catch (ClientException failure) {
-                    if (failure.code() == ErrorCode.NO_NODE) {
-                        over = true;
-                        // Only the holder of a claim can have deleted both.
-                        return attempts.areUncertain();
+                    if (failure.mayHaveHappened()) {
+                        unresolved = failure;
                     }
-                    if (failure.code() == ErrorCode.SESSION_EXPIRED
-                            && !failure.mayHaveHappened()
-                            && !attempts.areUncertain()) {
-                        over = true;
-                        // The claim has gone with the session.
+                    if (unresolved != null && isAt(failure, ErrorCode.NO_NODE, marker) && !ended.getAndSet(true)) {
+                        // The session is alive and has not released the claim, so an earlier attempt deleted it.
+                        unresolved = null;
+                        return true;
+                    }
+                    if (unresolved == null
+                            && (failure.code() == ErrorCode.NO_NODE || failure.code() == ErrorCode.SESSION_EXPIRED)) {
+                        close();
                         return false;
                     }
-                    attempts.failed(failure);
+                    if (!limit.allows(failure)) {
+                        throw unresolved == null ? failure : WriteAttempts.outcomeUnknown(unresolved, failure);
+                    }
                 }
             }
+            return false;
         }
 
-        /** Gives the item back, if it is not done. */
+        /** Releases the item to other consumers unless it is completed. Does not block. */
         @Override
         public void close() {
-            if (!over) {
-                over = true;
-                // The next consumer may have its own claim there by the time a lost answer is known to be lost.
-                Requests.remove(client, ZnodePath.child(item, CLAIM), token);
+            if (!ended.getAndSet(true)) {
+                Cleanup.delete(client, List.of(marker), List.of(claim));
             }
         }
     }

@@ -1,6 +1,6 @@
 /**
- * Recipes. Each belongs to the session of its client: what it holds is gone when the session is over, and a new client begins anew. All of them go
- * on after a lost connection. Methods that wait are not for watchers and stages of the client.
+ * Coordination recipes. Whatever a recipe holds belongs to the session of its client and ends with it. All recipes continue after a connection loss,
+ * and a blocking call fails after five attempts at the same request. Blocking methods must not be called on the client's callback thread.
  */
 @NullMarked
 package io.zookit.recipes;

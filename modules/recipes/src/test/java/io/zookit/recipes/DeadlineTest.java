@@ -2,18 +2,27 @@ package io.zookit.recipes;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.client.Client;
+import io.zookit.client.ClientEnvironment;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reason: programs compute a patience from two times, and may be late. */
 class DeadlineTest {
     @Test
-    void anyPatienceHasADeadline() {
+    void anyPatienceHasADeadline(@TempDir Path directory) {
+        ClientEnvironment clock;
+        try (LocalServer server = new LocalServer(directory);
+                Client client = server.connect()) {
+            clock = client.environment();
+        }
         for (long seconds : new long[] {Long.MIN_VALUE, -1, 0}) {
-            assertTrue(Deadline.after(Duration.ofSeconds(seconds)).left() <= 0, seconds + " s");
+            assertTrue(new Deadline(clock, Duration.ofSeconds(seconds)).remainingNanos() <= 0, seconds + " s");
         }
         for (long seconds : new long[] {3_600, Long.MAX_VALUE}) {
-            assertTrue(Deadline.after(Duration.ofSeconds(seconds)).left() > 0, seconds + " s");
+            assertTrue(new Deadline(clock, Duration.ofSeconds(seconds)).remainingNanos() > 0, seconds + " s");
         }
     }
 }

@@ -277,7 +277,7 @@ class EachStepTest {
                 loss,
                 (client, path) -> {
                     other.blocking().create(path, new byte[] {1}, CreateMode.PERSISTENT);
-                    return Configuration.publish(client, path, old -> new byte[] {(byte) (old[0] + 1)}) == 1;
+                    return Configuration.publish(client, path, old -> new byte[] {2}) == 1;
                 },
                 (client, path) -> {
                     Data now = client.blocking().get(path);

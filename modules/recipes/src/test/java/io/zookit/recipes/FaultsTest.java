@@ -2,20 +2,27 @@ package io.zookit.recipes;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,13 +56,122 @@ class FaultsTest {
         WorkQueue queue = new WorkQueue(other, "/queue");
         queue.put(new byte[] {1});
         WorkQueue.Item item = new WorkQueue(link.client(), "/queue").take();
-        link.loseTheAnswerTo(OpCode.DELETE);
+        link.loseTheAnswerTo(OpCode.MULTI);
         item.close();
         link.awaitLoss();
 
         WorkQueue.Item next = queue.take();
         link.heal();
         assertTrue(next.done(), "its claim is gone");
+    }
+
+    @Test
+    void putFailsIfTheSequentialNameExists() {
+        // As in a copy that did not preserve the counter: this create takes 0, and the marker of put takes 1.
+        other.blocking().create("/queue", null, CreateMode.PERSISTENT);
+        other.blocking().create("/queue/item-0000000002", null, CreateMode.PERSISTENT);
+        ClientException failure =
+                assertThrows(ClientException.class, () -> new WorkQueue(other, "/queue").put(new byte[] {1}));
+        assertEquals(ErrorCode.NODE_EXISTS, failure.code());
+        assertFalse(failure.mayHaveHappened());
+        assertEquals(List.of("item-0000000002"), other.blocking().children("/queue"));
+    }
+
+    @Test
+    void doneAfterCloseLeavesTheItemToItsNextConsumer() throws Exception {
+        WorkQueue queue = new WorkQueue(other, "/queue");
+        queue.put(new byte[] {1});
+        WorkQueue.Item first = queue.take();
+        first.close();
+        WorkQueue.Item second = queue.take();
+        assertFalse(first.done());
+        assertTrue(second.done());
+        assertFalse(second.done());
+    }
+
+    /** Item names repeat after a server has removed the empty queue. */
+    @Test
+    void aRetryOfDoneDoesNotDeleteALaterItemOfTheSameName() throws Exception {
+        WorkQueue queue = new WorkQueue(other, "/queue");
+        queue.put(new byte[] {1});
+        WorkQueue.Item first = new WorkQueue(link.client(), "/queue").take();
+        link.loseTheAnswerTo(OpCode.MULTI);
+        FutureTask<Boolean> done = new FutureTask<>(first::done);
+        new Thread(done).start();
+        link.awaitLoss();
+        other.blocking().delete("/queue", Client.ANY_VERSION);
+        queue.put(new byte[] {2});
+        WorkQueue.Item second = queue.take();
+        link.heal();
+        assertTrue(done.get());
+        assertTrue(second.done());
+    }
+
+    @Test
+    void anIncrementIsNotMistakenForAnEqualOneOfAnotherClient() throws Exception {
+        other.blocking().create("/counter", new byte[] {0}, CreateMode.PERSISTENT);
+        link.loseTheAnswerTo(OpCode.SET_DATA);
+        FutureTask<Integer> publish = new FutureTask<>(() -> Configuration.publish(link.client(), "/counter", old -> {
+            if (old[0] == 0) {
+                other.blocking().set("/counter", new byte[] {1}, 0);
+            }
+            return new byte[] {(byte) (old[0] + 1)};
+        }));
+        new Thread(publish).start();
+        link.awaitLoss();
+        link.heal();
+        ExecutionException failure = assertThrows(ExecutionException.class, publish::get);
+        assertTrue(((ClientException) failure.getCause()).mayHaveHappened());
+    }
+
+    @Test
+    void oversizedRequestsFailAndLeaveTheSessionUsable() throws Exception {
+        String large = "x".repeat(1_100_000);
+        other.blocking().create("/configuration", null, CreateMode.PERSISTENT);
+        List<Consumer<Client>> calls = List.of(
+                client -> new WorkQueue(client, "/queue").put(new byte[large.length()]),
+                client -> Configuration.publish(client, "/configuration", old -> new byte[large.length()]),
+                client -> Election.join(client, "/election", large),
+                client -> Group.join(client, "/group", "name", large),
+                client -> Numbers.next(client, "/" + large));
+        List<FutureTask<ClientException>> failures = new ArrayList<>();
+        for (Consumer<Client> call : calls) {
+            FutureTask<ClientException> task = new FutureTask<>(() -> {
+                try (Client client = server.connect()) {
+                    ClientException failure = assertThrows(ClientException.class, () -> call.accept(client));
+                    client.blocking().sync("/");
+                    return failure;
+                }
+            });
+            failures.add(task);
+            new Thread(task).start();
+        }
+        for (FutureTask<ClientException> failure : failures) {
+            assertEquals(ErrorCode.CONNECTION_LOSS, failure.get().code());
+            assertTrue(failure.get().getSuppressed()[0].getMessage().contains("jute.maxbuffer"));
+        }
+    }
+
+    @Test
+    void putFailsIfNoServerEverResponds() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                Client client = Client.connect(ClientOptions.of("127.0.0.1:" + silent.getLocalPort())
+                        .withSessionTimeout(Duration.ofMillis(50)))) {
+            ClientException failure =
+                    assertThrows(ClientException.class, () -> new WorkQueue(client, "/queue").put(null));
+            assertEquals(ErrorCode.CONNECTION_LOSS, failure.code());
+            assertFalse(failure.mayHaveHappened());
+        }
+    }
+
+    @Test
+    void aLockIsReleasedAfterAnOperatorDeletedOneOfItsZnodes() throws Exception {
+        Lock lock = Lock.exclusive(link.client(), "/lock");
+        link.client()
+                .blocking()
+                .delete("/lock/" + link.client().blocking().children("/lock").get(0), Client.ANY_VERSION);
+        lock.close();
+        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent());
     }
 
     @Test
@@ -83,10 +199,10 @@ class FaultsTest {
         assertTrue(item.done());
 
         queue.put(new byte[] {3});
-        assertMayHaveHappened(
-                OpCode.MULTI,
-                client ->
-                        new WorkQueue(client, "/queue").take(LONG).orElseThrow().done());
+        try (FaultyLink own = new FaultyLink(server.port())) {
+            WorkQueue.Item taken = new WorkQueue(own.client(), "/queue").take();
+            assertMayHaveHappened(own, OpCode.MULTI, client -> taken.done());
+        }
         assertEquals(Optional.empty(), queue.take(Duration.ZERO));
 
         other.blocking().create("/configuration", new byte[] {1}, CreateMode.PERSISTENT);
@@ -105,22 +221,26 @@ class FaultsTest {
 
     private void assertMayHaveHappened(OpCode lost, Write write) throws Exception {
         try (FaultyLink own = new FaultyLink(server.port())) {
-            own.loseTheAnswerTo(lost);
-            FutureTask<Boolean> writing = new FutureTask<>(() -> {
-                write.by(own.client());
-                return true;
-            });
-            new Thread(writing).start();
-            own.awaitLoss();
-            own.healWithoutSession();
-            ExecutionException end = assertThrows(ExecutionException.class, writing::get);
-            assertTrue(((ClientException) end.getCause()).mayHaveHappened(), end::toString);
+            assertMayHaveHappened(own, lost, write);
         }
+    }
+
+    private static void assertMayHaveHappened(FaultyLink own, OpCode lost, Write write) throws Exception {
+        own.loseTheAnswerTo(lost);
+        FutureTask<Boolean> writing = new FutureTask<>(() -> {
+            write.by(own.client());
+            return true;
+        });
+        new Thread(writing).start();
+        own.awaitLoss();
+        own.healWithoutSession();
+        ExecutionException end = assertThrows(ExecutionException.class, writing::get);
+        assertTrue(((ClientException) end.getCause()).mayHaveHappened(), end::toString);
     }
 
     @Test
     void whoIsInterruptedOnTheWayIntoTheLineDoesNotStayInIt() throws Exception {
-        interruptAtTheFirstReading(() -> Lock.exclusive(link.client(), "/lock"));
+        interruptAt(OpCode.GET_DATA, () -> Lock.exclusive(link.client(), "/lock"));
         assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent(), "there is a place that is no one's");
     }
 
@@ -128,12 +248,12 @@ class FaultsTest {
     void aConsumerThatIsInterruptedLeavesTheItemToOthers() throws Exception {
         WorkQueue queue = new WorkQueue(other, "/queue");
         queue.put(new byte[] {1});
-        interruptAtTheFirstReading(() -> new WorkQueue(link.client(), "/queue").take());
+        interruptAt(OpCode.MULTI, () -> new WorkQueue(link.client(), "/queue").take());
         assertTrue(queue.take(LONG).isPresent(), "there is a claim that is no one's");
     }
 
-    private void interruptAtTheFirstReading(Callable<?> work) throws Exception {
-        link.holdTheAnswerTo(OpCode.GET_DATA);
+    private void interruptAt(OpCode request, Callable<?> work) throws Exception {
+        link.holdTheAnswerTo(request);
         FutureTask<?> task = new FutureTask<>(work);
         Thread thread = new Thread(task);
         thread.start();
@@ -146,7 +266,7 @@ class FaultsTest {
     @Test
     void aLockIsReleasedThoughTheServerHadTooMuchToDo() throws Exception {
         Lock lock = Lock.exclusive(link.client(), "/lock");
-        link.refuse(OpCode.DELETE);
+        link.refuse(OpCode.MULTI);
         lock.close();
         assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent(), "its place is still there");
     }

@@ -14,6 +14,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -74,8 +75,10 @@ class WaitingTest {
 
     private String placeOf(String line) {
         List<String> places = other.blocking().children(line);
-        assertEquals(1, places.size());
-        return line + "/" + places.get(0);
+        return line + "/"
+                + places.stream()
+                        .max(Comparator.comparingLong(SequentialNames::number))
+                        .orElseThrow();
     }
 
     /** Reason: a program that asks for a lock every second would have more and more watches, as long as its holder lives. */
@@ -165,6 +168,30 @@ class WaitingTest {
         awaitWatch(client, "/queue", consumer);
         new WorkQueue(other, "/queue").put(new byte[] {1});
         assertArrayEquals(new byte[] {1}, consumer.get().data());
+    }
+
+    @Test
+    void aLockOrCandidateIsNotCertainAfterClose() throws Exception {
+        for (Lock lock : List.of(Lock.exclusive(client, "/exclusive"), Lock.shared(client, "/shared"))) {
+            assertTrue(lock.isCertain());
+            lock.close();
+            assertFalse(lock.isCertain());
+        }
+        Election candidate = Election.join(client, "/election", "name");
+        candidate.awaitLead();
+        assertTrue(candidate.isCertain());
+        candidate.close();
+        assertFalse(candidate.isCertain());
+        assertTrue(client.isSessionCertain());
+    }
+
+    @Test
+    void aLockIsNotReentrant() throws Exception {
+        try (Lock lock = Lock.exclusive(client, "/lock")) {
+            assertEquals(Optional.empty(), Lock.exclusive(client, "/lock", Duration.ZERO));
+            assertEquals(Optional.empty(), Lock.shared(client, "/lock", Duration.ZERO));
+            assertTrue(lock.isCertain());
+        }
     }
 
     @Test

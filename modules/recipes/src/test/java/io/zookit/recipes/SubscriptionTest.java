@@ -5,20 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchType;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is followed goes on, whatever a listener or the server does to it. */
-class FollowedTest {
+class SubscriptionTest {
     private final BlockingQueue<ClientException> ends = new LinkedBlockingQueue<>();
     private LocalServer server;
     private Client client;
@@ -33,6 +39,47 @@ class FollowedTest {
     void stop() {
         client.close();
         server.close();
+    }
+
+    /** The first response often arrives before the subscribing thread has attached its continuation. The reader here forces that order. */
+    @Test
+    void theFirstValueIsDeliveredOnTheCallbackThread() throws Exception {
+        CompletableFuture<Thread> callbackThread = new CompletableFuture<>();
+        client.later(() -> callbackThread.complete(Thread.currentThread()));
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+        Subscription.start(
+                        client,
+                        "/value",
+                        watcher -> CompletableFuture.completedFuture(1),
+                        value -> threads.add(Thread.currentThread()),
+                        ends::add)
+                .close();
+        assertEquals(List.of(callbackThread.get()), threads);
+    }
+
+    @Test
+    void aSlowReadIsNotOvertakenByTheNext() throws Exception {
+        CompletableFuture<Integer> slow = new CompletableFuture<>();
+        Iterator<CompletableFuture<Integer>> reads = List.of(
+                        CompletableFuture.completedFuture(1), slow, CompletableFuture.completedFuture(3))
+                .iterator();
+        CompletableFuture<Consumer<WatchEvent>> watch = new CompletableFuture<>();
+        BlockingQueue<Integer> values = new LinkedBlockingQueue<>();
+        Subscription<Integer> subscription = Subscription.start(
+                client,
+                "/value",
+                watcher -> {
+                    watch.complete(watcher);
+                    return reads.next();
+                },
+                values::add,
+                ends::add);
+        WatchEvent change = new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/value", 1);
+        client.later(() -> watch.join().accept(change));
+        client.later(() -> watch.join().accept(change));
+        client.later(() -> slow.complete(2));
+        assertEquals(List.of(1, 2, 3), List.of(values.take(), values.take(), values.take()));
+        subscription.close();
     }
 
     @Test

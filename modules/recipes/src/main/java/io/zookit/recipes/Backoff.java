@@ -1,0 +1,64 @@
+package io.zookit.recipes;
+
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.model.ErrorCode;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules the retries of background work. Such work has no caller that could handle a failure, and giving up would leave a lock held or a
+ * listener stale, so it continues until the session ends, at growing intervals. Used by one thread at a time.
+ */
+final class Backoff {
+    private static final long FIRST_DELAY_MILLIS = 200;
+    private static final long DELAY_MILLIS_MAX = 30_000;
+
+    private final Client client;
+    private int immediateRetries;
+    private long delayMillis = FIRST_DELAY_MILLIS;
+
+    Backoff(Client client) {
+        this.client = client;
+    }
+
+    /** Returns the exception behind a failed future, or null if it is not a failed request. */
+    static @Nullable ClientException cause(@Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+        return cause instanceof ClientException known ? known : null;
+    }
+
+    /** Returns whether a future failed with the given code. */
+    static boolean hasCode(@Nullable Throwable failure, ErrorCode code) {
+        ClientException cause = cause(failure);
+        return cause != null && cause.code() == code;
+    }
+
+    /** Returns whether the same request can succeed later: the connection was lost or the server was overloaded. */
+    static boolean isTransient(@Nullable Throwable failure) {
+        ClientException cause = cause(failure);
+        return cause != null
+                && switch (cause.code()) {
+                    case CONNECTION_LOSS, THROTTLED_OP, OPERATION_TIMEOUT, REQUEST_TIMEOUT -> true;
+                    default -> false;
+                };
+    }
+
+    /** Runs the retry after a transient failure. The first retries after connection losses need no delay: the client holds them until it reconnects. */
+    void retry(@Nullable Throwable failure, Runnable request) {
+        if (hasCode(failure, ErrorCode.CONNECTION_LOSS) && immediateRetries < RetryLimit.ATTEMPTS_MAX) {
+            immediateRetries++;
+            request.run();
+        } else {
+            long delay = delayMillis;
+            delayMillis = Math.min(DELAY_MILLIS_MAX, 2 * delay);
+            client.environment().schedule(() -> client.later(request), delay);
+        }
+    }
+
+    /** Starts over after a success. */
+    void reset() {
+        immediateRetries = 0;
+        delayMillis = FIRST_DELAY_MILLIS;
+    }
+}

@@ -1,0 +1,79 @@
+package io.zookit.recipes;
+
+import io.zookit.client.Client;
+import io.zookit.client.SessionState;
+import io.zookit.client.WatchEvent;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Wakes one waiting thread when a watch fires, when the session state changes, or when another thread closes the recipe. The woken thread has to
+ * read the state again. Thread-safe.
+ */
+final class ChangeSignal implements Consumer<WatchEvent>, AutoCloseable {
+    private final Client client;
+    private final Consumer<SessionState> listener;
+    private final Deadline deadline;
+    private final Set<ChangeSignal> registry;
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
+
+    private volatile CompletableFuture<Boolean> signalled = new CompletableFuture<>();
+
+    ChangeSignal(Client client, Deadline deadline) {
+        this(client, deadline, ConcurrentHashMap.newKeySet());
+    }
+
+    /**
+     * @param registry a thread-safe set that contains this signal until it is closed
+     */
+    ChangeSignal(Client client, Deadline deadline, Set<ChangeSignal> registry) {
+        this.client = client;
+        this.deadline = deadline;
+        this.registry = registry;
+        this.listener = state -> signal();
+        client.addStateListener(listener);
+        registry.add(this);
+    }
+
+    /** Returns the watcher for a read of a znode. {@link #close} removes the watch, because the znode may never change. */
+    Consumer<WatchEvent> watcher(String path) {
+        watched.add(path);
+        return this;
+    }
+
+    @Override
+    public void accept(WatchEvent event) {
+        if (event.type() == WatchEvent.Type.DELETED) {
+            watched.remove(event.path());
+        }
+        signal();
+    }
+
+    void signal() {
+        signalled.complete(true);
+    }
+
+    /**
+     * Waits for a signal. One that arrived since the last call counts.
+     *
+     * @return false if the deadline has passed
+     */
+    boolean await() throws InterruptedException {
+        long remaining = deadline.remainingNanos();
+        if (remaining <= 0 || !client.environment().await(signalled, remaining)) {
+            return false;
+        }
+        // A signal just before this assignment is dropped. The caller reads the state next and sees its cause.
+        signalled = new CompletableFuture<>();
+        return true;
+    }
+
+    @Override
+    public void close() {
+        registry.remove(this);
+        client.removeStateListener(listener);
+        watched.forEach(path -> client.unwatch(path, this));
+    }
+}

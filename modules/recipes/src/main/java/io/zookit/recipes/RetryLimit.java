@@ -1,0 +1,48 @@
+package io.zookit.recipes;
+
+import io.zookit.client.ClientException;
+import io.zookit.model.ErrorCode;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Limits how often one request is sent after connection losses. A server closes the connection on a request that is too large, so without a limit
+ * such a request would disconnect its client forever. Not thread-safe.
+ */
+final class RetryLimit {
+    static final int ATTEMPTS_MAX = 5;
+
+    private final BooleanSupplier exempt;
+    private int attempts;
+
+    /**
+     * @param exempt whether a connection loss at this moment does not count
+     */
+    RetryLimit(BooleanSupplier exempt) {
+        this.exempt = exempt;
+    }
+
+    /**
+     * Returns if the request may be retried.
+     *
+     * @throws ClientException the given failure otherwise
+     */
+    void check(ClientException failure) {
+        if (!allows(failure)) {
+            throw failure;
+        }
+    }
+
+    /** Counts a failure and returns whether the request may be retried. An interrupted thread never retries. */
+    boolean allows(ClientException failure) {
+        if (failure.code() != ErrorCode.CONNECTION_LOSS
+                || Thread.currentThread().isInterrupted()) {
+            return false;
+        }
+        if (exempt.getAsBoolean() || ++attempts < ATTEMPTS_MAX) {
+            return true;
+        }
+        failure.addSuppressed(new IllegalStateException("Gave up after " + ATTEMPTS_MAX + " attempts. If the servers"
+                + " are reachable, check whether the request exceeds their jute.maxbuffer (1 MB by default)."));
+        return false;
+    }
+}

@@ -1,0 +1,35 @@
+package io.zookit.recipes;
+
+import io.zookit.client.Children;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Parses and orders the names of sequential znodes. */
+final class SequentialNames {
+    private static final int DIGITS = 10;
+    /** Servers append the largest int, and then negative numbers. The names that recipes create end with a dash or an underscore before that. */
+    private static final Pattern OVERFLOW = Pattern.compile("(2147483647|[-_]-[0-9]{9,10})$");
+
+    private SequentialNames() {}
+
+    /** Returns the sequence number at the end of a name or path, or -1 if it has none. */
+    static long number(String name) {
+        int start = name.length() - DIGITS;
+        boolean numbered = start >= 0 && name.chars().skip(start).allMatch(digit -> digit >= '0' && digit <= '9');
+        return numbered ? Long.parseLong(name.substring(start)) : -1;
+    }
+
+    /** Returns whether the parent's counter had run out when the znode was created, so that its number does not reflect the order of creation. */
+    static boolean hasOverflowed(String name) {
+        return OVERFLOW.matcher(name).find();
+    }
+
+    /** Returns the children that have a sequence number, lowest first. */
+    static List<String> sorted(Children children) {
+        return children.names().stream()
+                .filter(name -> number(name) >= 0)
+                .sorted(Comparator.comparing(name -> name.substring(name.length() - DIGITS)))
+                .toList();
+    }
+}
