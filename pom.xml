@@ -61,11 +61,11 @@
         <disruptor.version>4.0.0</disruptor.version>
         <mapdb.version>3.1.0</mapdb.version>
         <mapdb.kotlin.version>1.9.25</mapdb.kotlin.version>
-        <mapdb.lz4.version>1.3.0</mapdb.lz4.version>
+        <mapdb.lz4.version>1.15.0</mapdb.lz4.version>
         <mapdb.elsa.version>3.0.0-M5</mapdb.elsa.version>
         <netty.version>4.2.18.Final</netty.version>
         <slf4j.version>2.0.17</slf4j.version>
-        <logback.version>1.5.32</logback.version>
+        <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
         <jline.version>4.7.0</jline.version>
         <jspecify.version>1.0.0</jspecify.version>
@@ -168,9 +168,10 @@
                     </exclusion>
                 </exclusions>
             </dependency>
+            <!-- The maintained successor of net.jpountz.lz4:lz4, with the same packages. MapDB uses only its xxHash. -->
             <dependency>
-                <groupId>net.jpountz.lz4</groupId>
-                <artifactId>lz4</artifactId>
+                <groupId>at.yawk.lz4</groupId>
+                <artifactId>lz4-java</artifactId>
                 <version>${mapdb.lz4.version}</version>
             </dependency>
             <dependency>
