@@ -12,10 +12,20 @@
 
     <artifactId>zookit-http</artifactId>
     <name>Zookit modules: http</name>
-    <description>A small HTTP port, for plugins that answer people and monitoring systems.</description>
+    <description>An HTTP/1.1 server on Netty for the admin and metrics plugins.</description>
 
     <dependencies>
-        <!-- A plugin brings this along as well. -->
+        <!-- A plugin ships these in its own directory. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http</artifactId>
+            <exclusions>
+                <exclusion>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-codec-compression</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-tls</artifactId>

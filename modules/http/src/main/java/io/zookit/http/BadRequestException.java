@@ -1,6 +1,6 @@
 package io.zookit.http;
 
-/** A request that cannot be taken. The message is what its sender is told. */
+/** A request that is rejected before it reaches a handler. The message is the body of the response. */
 final class BadRequestException extends Exception {
     private static final long serialVersionUID = 1L;
 

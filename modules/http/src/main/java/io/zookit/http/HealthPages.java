@@ -11,6 +11,9 @@ import java.util.Optional;
  * alone, and not to be restarted.
  */
 public final class HealthPages {
+    static final String LIVENESS = "/livez";
+    static final String READINESS = "/readyz";
+
     private static final int YES = 200;
     private static final int NO = 503;
 
@@ -24,8 +27,8 @@ public final class HealthPages {
     /** Answers a request for one of the two; empty for any other. */
     public Optional<HttpAnswer> answer(HttpRequest request) {
         return switch (request.path()) {
-            case "/livez" -> Optional.of(answer("alive", server.life()));
-            case "/readyz" -> Optional.of(answer("ready", server.readiness()));
+            case LIVENESS -> Optional.of(answer("alive", server.life()));
+            case READINESS -> Optional.of(answer("ready", server.readiness()));
             default -> Optional.empty();
         };
     }

@@ -20,9 +20,18 @@ public record HttpAnswer(int status, Map<String, String> headers, HttpBody body)
         return of(status, "text/plain" + UTF_8, text);
     }
 
-    /** A value as JSON, see {@link Json}. */
+    /**
+     * Returns status 405 with the {@code Allow} header that it requires.
+     *
+     * @param allowed the supported methods, such as {@code GET, HEAD}
+     */
+    public static HttpAnswer methodNotAllowed(String allowed) {
+        return text(405, "method not allowed; use " + allowed + "\n").with("Allow", allowed);
+    }
+
+    /** Returns a value as JSON, see {@link Json}. The value must not change afterwards. */
     public static HttpAnswer json(int status, Object value) {
-        return of(status, "application/json", Json.text(value));
+        return of(status, "application/json", Json.body(value));
     }
 
     /** Text of any type. */

@@ -2,30 +2,55 @@ package io.zookit.http;
 
 import io.zookit.spi.transport.PeerFacts;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * A request, within the bounds of the port.
+ * A validated request.
  *
- * @param method {@code GET} and so on, as it was sent
- * @param path decoded, without the query; begins with a slash
- * @param parameters of the query, decoded; the first one of each name
- * @param headers by name in lower case; the first one of each name
- * @param client who asks
- * @param encrypted whether it came by TLS
- * @param body what follows the headers, as far as it is wanted; empty for every method but {@code POST}
+ * @param method such as {@code GET}
+ * @param path decoded, without the query; starts with a slash
+ * @param parameters the first value of each query parameter, decoded
+ * @param allParameters all values of each query parameter, decoded
+ * @param headers the first value of each header, by lower-case name
+ * @param client the addresses and certificates of the connection
+ * @param encrypted whether the connection uses TLS
+ * @param body read on demand; empty unless the method is {@code POST}
  */
 public record HttpRequest(
         String method,
         String path,
         Map<String, String> parameters,
+        Map<String, List<String>> allParameters,
         Map<String, String> headers,
         PeerFacts client,
         boolean encrypted,
         InputStream body) {
+    /** Creates a request in which no query parameter is repeated. */
+    public HttpRequest(
+            String method,
+            String path,
+            Map<String, String> parameters,
+            Map<String, String> headers,
+            PeerFacts client,
+            boolean encrypted,
+            InputStream body) {
+        this(
+                method,
+                path,
+                parameters,
+                parameters.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, entry -> List.of(entry.getValue()))),
+                headers,
+                client,
+                encrypted,
+                body);
+    }
+
     /**
-     * A header.
+     * Returns the first value of a header.
      *
      * @param name in lower case
      */

@@ -1,6 +1,11 @@
 package io.zookit.http;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +18,63 @@ public final class Json {
     private static final String INDENT = "  ";
     private static final int FIRST_PRINTABLE = 0x20;
 
-    private final StringBuilder text = new StringBuilder();
+    private static final int BUFFER_CHARS = 1 << 13;
 
-    private Json() {}
+    private final StringBuilder text = new StringBuilder();
+    /** Receives the text in parts; null if the whole text is collected. */
+    private final @Nullable OutputStream out;
+
+    private long writtenBytes;
+
+    private Json(@Nullable OutputStream out) {
+        this.out = out;
+    }
+
+    /** Returns a body that is encoded while it is sent, so a large response is never held in memory as text. */
+    static HttpBody body(Object value) {
+        long length = stream(value, OutputStream.nullOutputStream());
+        return new HttpBody() {
+            @Override
+            public long length() {
+                return length;
+            }
+
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                try {
+                    stream(value, out);
+                } catch (UncheckedIOException failure) {
+                    throw new IOException(failure.getMessage(), failure);
+                }
+            }
+        };
+    }
+
+    private static long stream(Object value, OutputStream out) {
+        Json json = new Json(out);
+        json.write(value, "\n");
+        json.flushAbove(0);
+        return json.writtenBytes;
+    }
+
+    /** Surrogates are escaped, so the text can be split anywhere. */
+    private void flushAbove(int chars) {
+        if (out == null || text.length() <= chars) {
+            return;
+        }
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        text.setLength(0);
+        writtenBytes += bytes.length;
+        try {
+            out.write(bytes);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
 
     /** A value as text. */
     public static String text(@Nullable Object value) {
-        Json json = new Json();
+        Json json = new Json(null);
         json.write(value, "\n");
         return json.text.toString();
     }
@@ -28,6 +83,7 @@ public final class Json {
      * @param newLine begins a line of the object that holds the value
      */
     private void write(@Nullable Object value, String newLine) {
+        flushAbove(BUFFER_CHARS);
         if (value instanceof Map<?, ?> map) {
             writeAll(map, newLine);
         } else if (value instanceof Collection<?> list) {
@@ -68,6 +124,7 @@ public final class Json {
     private void quote(String value) {
         text.append('"');
         for (int i = 0; i < value.length(); i++) {
+            flushAbove(BUFFER_CHARS);
             char next = value.charAt(i);
             if (next == '"' || next == '\\') {
                 text.append('\\').append(next);
@@ -75,7 +132,7 @@ public final class Json {
                 text.append('\\').append(letter(next));
             } else if (next < FIRST_PRINTABLE || Character.isSurrogate(next)) {
                 // Half a character would not survive as UTF-8.
-                text.append(String.format("\\u%04x", (int) next));
+                text.append("\\u").append(HexFormat.of().toHexDigits(next));
             } else {
                 text.append(next);
             }

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ public final class PluginPort implements AutoCloseable {
     private final Logger log;
     private final int retryMillis;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile @Nullable Entrance entrance;
+    private volatile @Nullable TlsPolicy tlsPolicy;
     private volatile @Nullable HttpPort open;
     private volatile @Nullable Thread opener;
     /** Why it was not opened the last time. Of the thread that tries. */
@@ -76,41 +77,49 @@ public final class PluginPort implements AutoCloseable {
         this.log = log;
         this.retryMillis = retryMillis;
         if (encryption != Encryption.NONE) {
-            context.measure("outstanding_tls_handshake", () -> told(Entrance::handshakes));
-            context.measure("unsuccessful_handshake", () -> told(Entrance::failedHandshakes));
-            context.measure("certificate_days_left", () -> told(Entrance::certificateDays));
+            context.measure("outstanding_tls_handshake", () -> metric(TlsPolicy::handshakes));
+            context.measure("unsuccessful_handshake", () -> metric(TlsPolicy::failedHandshakes));
+            context.measure("certificate_days_left", () -> metric(TlsPolicy::certificateDays));
         }
     }
 
-    private double told(ToDoubleFunction<Entrance> number) {
-        Entrance way = entrance;
-        return way == null ? Double.NaN : number.applyAsDouble(way);
+    private double metric(ToDoubleFunction<TlsPolicy> number) {
+        TlsPolicy policy = tlsPolicy;
+        return policy == null ? Double.NaN : number.applyAsDouble(policy);
     }
 
     /** Clients that have done without TLS where they had the choice. */
     public double plainClients() {
-        return told(Entrance::plainClients);
+        return metric(TlsPolicy::plaintextConnections);
     }
 
     /**
-     * Opens it: before this returns, or else as soon as that is possible. An address may be in use for a moment, and the address, its name or a
-     * file of keys may come later than the server.
+     * Opens the port now, or retries in the background: the address can be in use briefly, and a host name or key file can appear after startup.
      *
-     * @param pages answers requests, also several at once; what it throws becomes the status 500 and a line in the log
+     * @param pages handles requests concurrently; an exception is logged and becomes status 500
      */
     public void open(Offer offer, Function<HttpRequest, HttpAnswer> pages) {
-        if (!isDone(offer, pages)) {
-            Thread thread = context.threads("http-opening").newThread(() -> openLater(offer, pages));
+        open(offer, pages, path -> false);
+    }
+
+    /**
+     * Opens a port on which some responses need much memory. Only two of those are served at a time.
+     *
+     * @param isBulk selects their paths; must not block
+     */
+    public void open(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
+        if (!isDone(offer, pages, isBulk)) {
+            Thread thread = context.threads("http-opening").newThread(() -> openLater(offer, pages, isBulk));
             opener = thread;
             thread.start();
         }
     }
 
-    private void openLater(Offer offer, Function<HttpRequest, HttpAnswer> pages) {
+    private void openLater(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
         try {
             boolean done = false;
             while (!done && !closed.await(retryMillis, TimeUnit.MILLISECONDS)) {
-                done = isDone(offer, pages);
+                done = isDone(offer, pages, isBulk);
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -118,17 +127,14 @@ public final class PluginPort implements AutoCloseable {
     }
 
     /** Tries to open it, and answers whether another try is of no use: it is open, or its settings are wrong. */
-    private boolean isDone(Offer offer, Function<HttpRequest, HttpAnswer> pages) {
+    private boolean isDone(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
         try {
-            Entrance way = entrance();
-            entrance = way;
+            TlsPolicy policy = tlsPolicy();
+            tlsPolicy = policy;
             HttpPort opened = HttpPort.open(
                     new InetSocketAddress(place.host(), place.port()),
-                    way,
-                    place.requestMillis(),
-                    pages,
-                    context.clock(),
-                    context.threads("http"));
+                    new HttpPort.Options(
+                            policy, place.requestMillis(), pages, isBulk, context.clock(), context.threads("http")));
             keep(opened, offer);
             return true;
         } catch (SettingException wrong) {
@@ -168,14 +174,14 @@ public final class PluginPort implements AutoCloseable {
         }
     }
 
-    private Entrance entrance() {
-        Entrance made = entrance;
+    private TlsPolicy tlsPolicy() {
+        TlsPolicy made = tlsPolicy;
         if (made != null) {
             return made;
         }
         return encryption == Encryption.NONE
-                ? Entrance.plain(context.clock())
-                : Entrance.byTls(
+                ? TlsPolicy.plaintext(context.clock())
+                : TlsPolicy.of(
                         tls.open(context.settings(), context.clock()),
                         tls::reason,
                         encryption == Encryption.CHOICE,

@@ -1,56 +1,66 @@
 package io.zookit.http;
 
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows the head of a request: as many bytes as the head has said, or chunks that say it each (RFC 9112). A client that waits to hear
- * whether its body is wanted is told so by the first look at it, so that one that is refused need not send it.
+ * The body of a request as a blocking stream: the event loop adds content, and the handler reads it. The socket is read only when the handler
+ * needs more. {@code 100 Continue} is sent on the first read, so a client whose request is refused does not upload the body.
  */
 final class RequestBody extends InputStream {
-    private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
-    /** Longer than the line before any chunk. */
-    private static final int LINE_BYTES_MAX = 1 << 10;
+    private final Channel channel;
+    private final Deadline deadline;
 
-    private static final int HEX = 16;
-
-    private final InputStream in;
-    private final boolean chunked;
-    private @Nullable OutputStream asked;
-    /** Of the body, or of this chunk. */
-    private long left;
-
-    private boolean begun;
+    // Guarded by this.
+    private final Queue<ByteBuffer> parts = new ArrayDeque<>();
+    private boolean continueExpected;
     private boolean ended;
+    private @Nullable IOException failure;
 
-    private RequestBody(InputStream in, boolean chunked, long left, @Nullable OutputStream asked) {
-        this.in = in;
-        this.chunked = chunked;
-        this.left = left;
-        this.asked = asked;
+    RequestBody(Channel channel, Deadline deadline, boolean continueExpected) {
+        this.channel = channel;
+        this.deadline = deadline;
+        this.continueExpected = continueExpected;
     }
 
-    /**
-     * A body of a known length.
-     *
-     * @param asked where the client waits for a word before it sends the body; {@code null} when it does not
-     */
-    static RequestBody ofLength(InputStream in, long length, @Nullable OutputStream asked) {
-        return new RequestBody(in, false, length, asked);
+    /** Copies decoded content. Content after the end belongs to a pipelined request, and is ignored. */
+    synchronized void add(HttpContent content) {
+        if (ended) {
+            return;
+        }
+        if (content.decoderResult().isFailure()) {
+            failure = new IOException(
+                    "the chunked encoding is invalid", content.decoderResult().cause());
+        } else if (content.content().isReadable()) {
+            parts.add(ByteBuffer.wrap(ByteBufUtil.getBytes(content.content())));
+        }
+        ended = failure != null || content instanceof LastHttpContent;
+        notifyAll();
     }
 
-    /** A body in chunks. */
-    static RequestBody inChunks(InputStream in, @Nullable OutputStream asked) {
-        return new RequestBody(in, true, 0, asked);
-    }
-
-    /** Whether the client may still be sending some of it. */
-    boolean isOpen() {
-        return !ended && (chunked || left > 0) && asked == null;
+    /** Signals that the client will send nothing more. */
+    synchronized void endOfInput() {
+        if (!ended) {
+            ended = true;
+            failure = new EOFException("the request body is truncated");
+            notifyAll();
+        }
     }
 
     @Override
@@ -60,66 +70,52 @@ final class RequestBody extends InputStream {
     }
 
     @Override
-    public int read(byte[] bytes, int offset, int length) throws IOException {
+    public synchronized int read(byte[] bytes, int offset, int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, bytes.length);
         if (length == 0) {
             return 0;
         }
-        if (asked != null) {
-            asked.write(CONTINUE);
-            asked.flush();
-            asked = null;
+        if (continueExpected) {
+            continueExpected = false;
+            ChannelFuture unused = channel.writeAndFlush(
+                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
-        if (chunked && left == 0 && !ended) {
-            beginChunk();
-        }
-        if (ended || left == 0) {
-            ended = true;
+        awaitContent();
+        ByteBuffer part = parts.peek();
+        if (part == null) {
+            if (failure != null) {
+                throw failure;
+            }
             return -1;
         }
-        int count = in.read(bytes, offset, (int) Math.min(length, left));
-        if (count < 0) {
-            throw new EOFException("the body ends too early");
+        int count = Math.min(length, part.remaining());
+        part.get(bytes, offset, count);
+        if (!part.hasRemaining()) {
+            parts.remove();
         }
-        left -= count;
         return count;
     }
 
-    private void beginChunk() throws IOException {
-        if (begun && !line().isEmpty()) {
-            throw new IOException("a chunk is longer than it says");
-        }
-        begun = true;
-        String size = line().split(";", 2)[0].strip();
+    private void awaitContent() throws IOException {
         try {
-            left = Long.parseLong(size, HEX);
-        } catch (NumberFormatException none) {
-            throw new IOException("a chunk does not say how long it is", none);
-        }
-        if (left < 0) {
-            throw new IOException("a chunk of " + left + " bytes");
-        }
-        if (left == 0) {
-            ended = true;
-            while (!line().isEmpty()) {
-                // Headers after the body, which mean nothing here.
+            while (parts.isEmpty() && !ended) {
+                deadline.set(HttpExchange.TRANSFER_MILLIS);
+                channel.eventLoop().execute(this::resumeIfEmpty);
+                wait();
             }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the port is closing");
+        } catch (RejectedExecutionException closed) {
+            throw new IOException("the port is closed", closed);
+        } finally {
+            deadline.clear();
         }
     }
 
-    private String line() throws IOException {
-        StringBuilder line = new StringBuilder();
-        int next;
-        while ((next = in.read()) != '\n') {
-            if (next < 0) {
-                throw new EOFException("the body ends too early");
-            }
-            if (line.length() == LINE_BYTES_MAX) {
-                throw new IOException("a line before a chunk is too long");
-            }
-            if (next != '\r') {
-                line.append((char) next);
-            }
+    private synchronized void resumeIfEmpty() {
+        if (parts.isEmpty() && !ended) {
+            channel.config().setAutoRead(true);
         }
-        return line.toString();
     }
 }

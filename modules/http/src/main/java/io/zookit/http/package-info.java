@@ -1,4 +1,4 @@
-/** A small HTTP port: {@link io.zookit.http.HttpPort} takes requests within bounds, and the plugin answers them. */
+/** An HTTP/1.1 server on Netty for the admin and metrics plugins. */
 @NullMarked
 package io.zookit.http;
 

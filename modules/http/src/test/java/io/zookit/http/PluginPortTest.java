@@ -77,7 +77,8 @@ class PluginPortTest {
             assertEquals(
                     "INFO pages on /127.0.0.1:" + number + "/here", log.lines().get(1));
             try (Socket client = new Socket(InetAddress.getLoopbackAddress(), number)) {
-                client.getOutputStream().write("GET /x HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
+                client.getOutputStream()
+                        .write("GET /x HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
                 String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 assertTrue(answer.startsWith("HTTP/1.1 200 ") && answer.endsWith("/x"), answer);
             }

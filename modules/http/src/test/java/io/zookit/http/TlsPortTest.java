@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Ports of plugins as their clients come to them: plain, by TLS, with certificates and without. */
-class EntranceTest {
+class TlsPortTest {
     private static final TlsSettings TLS = new TlsSettings(
             "own.ssl.",
             new Setting("ssl.needClientAuth", "false", "Whether one is needed.", List.of("own.need")),
@@ -44,7 +44,7 @@ class EntranceTest {
     private final Map<String, DoubleSupplier> measured = context.measured();
     private final X509Bundle authority;
 
-    EntranceTest() throws Exception {
+    TlsPortTest() throws Exception {
         authority = new CertificateBuilder()
                 .ecp256()
                 .subject("CN=authority")
@@ -84,7 +84,7 @@ class EntranceTest {
 
     private static String ask(Socket connected) throws IOException {
         try (Socket socket = connected) {
-            socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
+            socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -124,7 +124,7 @@ class EntranceTest {
     void aPortForTlsAloneSaysSo() throws Exception {
         PluginPort port = open(Encryption.ALWAYS);
         String answer = plain(port);
-        assertTrue(answer.startsWith("HTTP/1.1 400 ") && answer.endsWith("ask by https\n"), answer);
+        assertTrue(answer.startsWith("HTTP/1.1 400 ") && answer.endsWith("use https\n"), answer);
         assertTrue(byTls(port).startsWith("HTTP/1.1 200 "));
     }
 
@@ -139,6 +139,26 @@ class EntranceTest {
         }
         KeyManager[] keys = issue("client").toKeyManagerFactory().getKeyManagers();
         assertTrue(byTls(port, keys).endsWith("1 certificates"));
+    }
+
+    @Test
+    void aLargeBodyIsTransferredOverTlsInBothDirections() throws Exception {
+        PluginPort port = new PluginPort(
+                new Place("127.0.0.1", 0, 60_000),
+                Encryption.ALWAYS,
+                TLS,
+                context,
+                LoggerFactory.getLogger(getClass()));
+        ports.add(port);
+        port.open(new PluginPort.Offer("pages", "/", "nothing"), HttpProtocolTest::echo);
+        SSLContext client = SSLContext.getInstance("TLS");
+        client.init(null, new TrustManager[] {authority.toTrustManager()}, null);
+        String body = "0123456789".repeat(300_000);
+        try (Socket socket = client.getSocketFactory()
+                .createSocket(addressOf(port).getAddress(), addressOf(port).getPort())) {
+            RawHttp.send(socket, "POST /echo HTTP/1.1\r\nHost: h\r\nContent-Length: 3000000\r\n\r\n" + body);
+            assertTrue(RawHttp.receive(socket).endsWith("\r\n\r\n" + body));
+        }
     }
 
     @Test

@@ -1,0 +1,25 @@
+package io.zookit.http;
+
+import io.zookit.spi.ServerClock;
+
+/** The time at which the current wait of a connection expires. Thread-safe. */
+final class Deadline {
+    private final ServerClock clock;
+    private volatile long expiresMillis = Long.MAX_VALUE;
+
+    Deadline(ServerClock clock) {
+        this.clock = clock;
+    }
+
+    void set(long timeoutMillis) {
+        expiresMillis = clock.monotonicMillis() + timeoutMillis;
+    }
+
+    void clear() {
+        expiresMillis = Long.MAX_VALUE;
+    }
+
+    boolean hasPassed() {
+        return clock.monotonicMillis() >= expiresMillis;
+    }
+}
