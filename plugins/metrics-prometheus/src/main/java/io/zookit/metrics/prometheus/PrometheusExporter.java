@@ -11,6 +11,7 @@ import io.zookit.spi.metrics.WatchedServer;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The port that Prometheus asks: {@code /metrics}, {@code /livez} and {@code /readyz}. */
@@ -19,7 +20,6 @@ final class PrometheusExporter implements MetricsExporter {
             "metrics for Prometheus", "/metrics", "set metricsProvider.httpHost and metricsProvider.httpPort");
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
-    private static final int WRONG_METHOD = 405;
     private static final int UNAVAILABLE = 503;
 
     private final List<PluginPort> ports;
@@ -56,15 +56,18 @@ final class PrometheusExporter implements MetricsExporter {
 
     private HttpAnswer answer(HttpRequest request, WatchedServer server, HealthPages health) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return HttpAnswer.text(WRONG_METHOD, "only GET is answered here\n");
+            return HttpAnswer.methodNotAllowed("GET, HEAD");
         }
         return health.answer(request)
                 .orElseGet(() -> request.path().equals("/metrics")
-                        ? metrics(server)
+                        ? metrics(server, Set.copyOf(request.allParameters().getOrDefault("name[]", List.of())))
                         : HttpAnswer.text(NOT_FOUND, "here are /metrics, /livez and /readyz\n"));
     }
 
-    private HttpAnswer metrics(WatchedServer server) {
+    /**
+     * @param names the names of the samples to return; empty for all
+     */
+    private HttpAnswer metrics(WatchedServer server, Set<String> names) {
         List<Metric> metrics = new ArrayList<>();
         try {
             metrics.addAll(server.metrics());
@@ -74,7 +77,7 @@ final class PrometheusExporter implements MetricsExporter {
         if (withProcess) {
             metrics.addAll(process.metrics());
         }
-        PrometheusText text = new PrometheusText();
+        PrometheusText text = new PrometheusText(names);
         metrics.forEach(metric -> naming.named(metric).forEach(text::add));
         return HttpAnswer.of(OK, PrometheusText.CONTENT_TYPE, text.toString());
     }

@@ -2,8 +2,10 @@ package io.zookit.metrics.prometheus;
 
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.Sample;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Writes metrics in the text format of Prometheus, version 0.0.4.
@@ -16,7 +18,22 @@ final class PrometheusText {
 
     private final StringBuilder text = new StringBuilder();
 
+    private final Set<String> names;
+
+    /**
+     * @param names the names of the samples to write; empty for all
+     */
+    PrometheusText(Set<String> names) {
+        this.names = names;
+    }
+
     void add(Metric metric) {
+        List<Sample> samples = metric.samples().stream()
+                .filter(sample -> names.isEmpty() || names.contains(sample.name()))
+                .toList();
+        if (samples.isEmpty() && !names.isEmpty()) {
+            return;
+        }
         text.append("# HELP ").append(metric.name()).append(' ');
         escape(metric.meaning(), false);
         text.append("\n# TYPE ")
@@ -24,7 +41,7 @@ final class PrometheusText {
                 .append(' ')
                 .append(metric.type().name().toLowerCase(Locale.ROOT))
                 .append('\n');
-        metric.samples().forEach(this::add);
+        samples.forEach(this::add);
     }
 
     private void add(Sample sample) {

@@ -26,6 +26,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PrometheusExporterTest extends MetricsExporterContract {
@@ -86,9 +88,27 @@ class PrometheusExporterTest extends MetricsExporterContract {
     }
 
     private static String written(Metric metric) {
-        PrometheusText text = new PrometheusText();
+        PrometheusText text = new PrometheusText(Set.of());
         text.add(metric);
         return text.toString();
+    }
+
+    @Test
+    void theQuerySelectsSamplesByName() throws IOException {
+        try (MetricsExporter exporter = PluginUnderTest.create(provider(), LOOPBACK)) {
+            exporter.start(STARTING);
+            String body = get(
+                            exporter,
+                            "/metrics?name[]=jvm_threads_current&name%5B%5D=jvm_gc_collection_seconds_count&name[]=none")
+                    .body();
+            assertEquals(
+                    Set.of("jvm_threads_current", "jvm_gc_collection_seconds_count"),
+                    body.lines()
+                            .filter(line -> !line.startsWith("#"))
+                            .map(line -> line.split("[{ ]", 2)[0])
+                            .collect(Collectors.toSet()));
+            assertEquals(4, body.lines().filter(line -> line.startsWith("#")).count(), body);
+        }
     }
 
     @Test
