@@ -16,12 +16,12 @@ import java.util.Objects;
  */
 final class ChildPages {
     static final int PAGE_MAX = 500;
-    /** Of all lists together; about 30 MB. */
-    private static final int NAMES_MAX = 500_000;
+    /** The approximate heap size of a name without its characters. */
+    private static final int NAME_BYTES = 48;
 
     // Both guarded by this.
     private final Map<Key, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
-    private int names;
+    private long bytes;
 
     /** What one visitor may read is nothing for another. */
     private record Key(Visitor visitor, String path) {}
@@ -32,9 +32,14 @@ final class ChildPages {
         /** Tells it from a list with other names. One that is too long to be kept is another each time, so that only its length counts. */
         private final int number;
 
+        private final long bytes;
+
         Names(String[] all) {
             this.all = all;
-            this.number = all.length > NAMES_MAX ? all.length : Arrays.hashCode(all);
+            this.bytes = Arrays.stream(all)
+                    .mapToLong(name -> NAME_BYTES + name.length())
+                    .sum();
+            this.number = bytes > ResponseLimits.BUFFER_BYTES ? all.length : Arrays.hashCode(all);
         }
     }
 
@@ -70,10 +75,11 @@ final class ChildPages {
         Iterator<Stat> stats = visitor.znodes()
                 .stats(page.stream().map(name -> ZnodePath.child(path, name)).toList())
                 .iterator();
+        boolean tooLong = page.stream().mapToLong(String::length).sum() > ResponseLimits.PAGE_CHARS;
         for (String name : page) {
             Stat stat = stats.next();
             Map<String, Object> child = new LinkedHashMap<>();
-            child.put("name", name);
+            child.put("name", tooLong ? ResponseLimits.abbreviate(name) : name);
             // One that is gone meanwhile stays in the list until that is read again.
             child.put("children", stat == null ? 0 : stat.numChildren());
             child.put("bytes", stat == null ? 0 : stat.dataLength());
@@ -103,14 +109,14 @@ final class ChildPages {
 
     private synchronized void keep(Key key, Names read) {
         Names before = kept.remove(key);
-        names -= before == null ? 0 : before.all.length;
-        if (read.all.length > NAMES_MAX) {
+        bytes -= before == null ? 0 : before.bytes;
+        if (read.bytes > ResponseLimits.BUFFER_BYTES) {
             return;
         }
         kept.put(key, read);
-        names += read.all.length;
-        for (Iterator<Names> oldest = kept.values().iterator(); names > NAMES_MAX; ) {
-            names -= Objects.requireNonNull(oldest.next()).all.length;
+        bytes += read.bytes;
+        for (Iterator<Names> oldest = kept.values().iterator(); bytes > ResponseLimits.BUFFER_BYTES; ) {
+            bytes -= Objects.requireNonNull(oldest.next()).bytes;
             oldest.remove();
         }
     }
@@ -119,7 +125,7 @@ final class ChildPages {
     synchronized void forget(Visitor visitor) {
         kept.entrySet().removeIf(entry -> {
             boolean gone = entry.getKey().visitor() == visitor;
-            names -= gone ? entry.getValue().all.length : 0;
+            bytes -= gone ? entry.getValue().bytes : 0;
             return gone;
         });
     }

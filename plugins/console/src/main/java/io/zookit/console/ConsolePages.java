@@ -95,6 +95,12 @@ final class ConsolePages implements AutoCloseable {
     private static PageAnswer secured(PageAnswer answer) {
         Map<String, String> headers = new LinkedHashMap<>(answer.headers());
         headers.putAll(HEADERS);
+        if (answer.status() == WRONG_METHOD) {
+            headers.put("Allow", "GET, HEAD, POST");
+        } else if (answer.status() == RefusedException.UNKNOWN) {
+            // RFC 9110 requires a challenge. Browsers show no dialog for a scheme that they do not know.
+            headers.put("WWW-Authenticate", "Cookie realm=\"console\"");
+        }
         return new PageAnswer(answer.status(), headers, answer.body());
     }
 

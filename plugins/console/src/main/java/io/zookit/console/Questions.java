@@ -11,6 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What the page asks, each by a name and the parameters of the query. Nothing here changes a znode. */
@@ -23,6 +26,10 @@ final class Questions {
 
     private static final String BITS = "rwcda";
 
+    private static final Set<String> BULK = Set.of("children", "search", "watches");
+    private static final int BULK_WAIT_SECONDS = 10;
+
+    private final Semaphore bulkPermits = new Semaphore(1, true);
     private final Visitors visitors;
     private final ServerTables tables;
     private final Kept kept;
@@ -33,7 +40,27 @@ final class Questions {
         this.kept = kept;
     }
 
+    /** Handles a query. Queries whose memory grows with the tree wait for each other. */
     Map<String, @Nullable Object> answer(String name, PageRequest request) {
+        if (!BULK.contains(name)) {
+            return query(name, request);
+        }
+        try {
+            if (!bulkPermits.tryAcquire(BULK_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new RefusedException(RefusedException.UNAVAILABLE, "the console is busy; try again");
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new RefusedException(RefusedException.UNAVAILABLE, "the server is stopping");
+        }
+        try {
+            return query(name, request);
+        } finally {
+            bulkPermits.release();
+        }
+    }
+
+    private Map<String, @Nullable Object> query(String name, PageRequest request) {
         Map<String, String> parameters = request.parameters();
         String filter = parameters.getOrDefault("filter", "");
         return switch (name) {

@@ -12,13 +12,12 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A walk through a subtree, a piece for each request, so that it holds neither a thread of the port nor the server for long. It goes down before
- * it goes on, and holds lists of children as the bytes that came: of a million znodes side by side that is 20 MB for its time.
- *
- * <p>What the ACLs hide from the visitor is counted and passed over.
+ * A depth-first search that advances by a bounded amount per HTTP request. Pending children are held in their wire encoding, and each level
+ * stores only its own name, so memory is linear in the depth of the tree. Subtrees that ACLs hide are counted and skipped. Thread-safe.
  */
 final class Search {
     private static final int TOGETHER = 512;
@@ -37,21 +36,35 @@ final class Search {
     private long seen;
     private long hidden;
 
-    /** Children that were not looked at yet. */
+    /** The bytes of the lists in {@link #levels}. Read without the lock. */
+    private final AtomicLong heldBytes = new AtomicLong();
+
+    /** A znode as a link to its parent. The start of the search has no parent, and its whole path as its name. */
+    private record Link(@Nullable Link parent, String name) {
+        String path() {
+            Deque<String> names = new ArrayDeque<>();
+            Link at = this;
+            for (; at.parent != null; at = at.parent) {
+                names.push(at.name);
+            }
+            return names.isEmpty() ? at.name : ZnodePath.child(at.name, String.join("/", names));
+        }
+    }
+
+    private record Visit(Link link, String path) {}
+
+    /** The unvisited children of one znode. */
     private static final class Level {
-        private final String path;
+        private final Link parent;
         private final JuteReader names;
+        private final int bytes;
         private int left;
 
-        Level(String path, JuteReader names) {
-            this.path = path;
+        Level(Link parent, JuteReader names) {
+            this.parent = parent;
             this.names = names;
+            this.bytes = names.remaining();
             this.left = Math.max(0, names.readInt());
-        }
-
-        String next() {
-            left--;
-            return ZnodePath.child(path, names.readRequiredString());
         }
     }
 
@@ -72,19 +85,29 @@ final class Search {
         return id;
     }
 
+    long heldBytes() {
+        return heldBytes.get();
+    }
+
     /** Goes on: what it has found in this piece, how many znodes it has seen in all, and whether that was everything. */
     synchronized Map<String, Object> next() {
         List<String> found = new ArrayList<>();
         long until = seen + SEEN_PER_PIECE;
         long bytes = 0;
-        while (!isDone() && seen < until && found.size() < FOUND_PER_PIECE && bytes < BYTES_PER_PIECE) {
-            List<String> paths = take(values ? VALUES_TOGETHER : TOGETHER);
+        while (!isDone()
+                && chars(found) < ResponseLimits.PAGE_CHARS
+                && seen < until
+                && found.size() < FOUND_PER_PIECE
+                && bytes < BYTES_PER_PIECE) {
+            List<Visit> visits = take(values ? VALUES_TOGETHER : TOGETHER);
+            List<String> paths = visits.stream().map(Visit::path).toList();
+            bytes += chars(paths);
             List<String> others = new ArrayList<>();
             paths.forEach(path -> (wanted.isCalled(path) ? found : others).add(path));
             if (values) {
                 bytes += lookInto(others, found);
             }
-            goDown(paths);
+            goDown(visits, paths);
             seen += paths.size();
         }
         Map<String, Object> facts = new LinkedHashMap<>();
@@ -100,21 +123,31 @@ final class Search {
         return start == null && levels.isEmpty();
     }
 
-    private List<String> take(int count) {
-        List<String> paths = new ArrayList<>();
+    private static long chars(List<String> paths) {
+        return paths.stream().mapToLong(String::length).sum();
+    }
+
+    private List<Visit> take(int count) {
+        List<Visit> visits = new ArrayList<>();
         if (start != null) {
-            paths.add(start);
+            visits.add(new Visit(new Link(null, start), start));
             start = null;
         }
-        while (paths.size() < count && !levels.isEmpty()) {
+        long chars = 0;
+        while (visits.size() < count && chars < ResponseLimits.PAGE_CHARS && !levels.isEmpty()) {
             Level level = levels.element();
+            String parent = level.parent.path();
+            for (; level.left > 0 && visits.size() < count && chars < ResponseLimits.PAGE_CHARS; level.left--) {
+                String name = level.names.readRequiredString();
+                String path = ZnodePath.child(parent, name);
+                visits.add(new Visit(new Link(level.parent, name), path));
+                chars += path.length();
+            }
             if (level.left == 0) {
-                levels.remove();
-            } else {
-                paths.add(level.next());
+                heldBytes.addAndGet(-levels.remove().bytes);
             }
         }
-        return paths;
+        return visits;
     }
 
     private long lookInto(List<String> paths, List<String> found) {
@@ -133,18 +166,26 @@ final class Search {
         return bytes;
     }
 
-    private void goDown(List<String> paths) {
+    private void goDown(List<Visit> visits, List<String> paths) {
         int at = 0;
         for (Answer answer : znodes.askAll(OpCode.GET_CHILDREN, paths)) {
-            String path = paths.get(at++);
-            if (isThere(answer, path)) {
-                Level below = new Level(path, answer.body());
+            Visit visit = visits.get(at++);
+            if (isThere(answer, visit.path())) {
+                Level below = new Level(visit.link(), answer.body());
                 if (below.left > 0) {
-                    levels.push(below);
+                    hold(below);
                 }
             } else if (answer.error() == ErrorCode.NO_AUTH.code()) {
                 hidden++;
             }
+        }
+    }
+
+    private void hold(Level level) {
+        levels.push(level);
+        if (heldBytes.addAndGet(level.bytes) > 2 * ResponseLimits.BUFFER_BYTES) {
+            throw new RefusedException(
+                    RefusedException.TOO_LARGE, "the search needs more memory than the console may use; use zkCli.sh");
         }
     }
 

@@ -22,12 +22,18 @@ final class Searches {
         }
         Search search = new Search(++begun, visitor.znodes(), start, wanted, values);
         last.put(visitor, search);
-        if (last.size() > SEARCHES_MAX) {
-            Iterator<Search> oldest = last.values().iterator();
-            oldest.next();
+        evictOldest();
+        return search;
+    }
+
+    /** Never evicts the search that was used last. */
+    private void evictOldest() {
+        long bytes = last.values().stream().mapToLong(Search::heldBytes).sum();
+        Iterator<Search> oldest = last.values().iterator();
+        while (last.size() > SEARCHES_MAX || (last.size() > 1 && bytes > ResponseLimits.BUFFER_BYTES)) {
+            bytes -= oldest.next().heldBytes();
             oldest.remove();
         }
-        return search;
     }
 
     /** A search that goes on. */
@@ -36,6 +42,7 @@ final class Searches {
         if (search == null || search.id() != id) {
             throw new RefusedException(RefusedException.NOT_FOUND, "this search is over; begin it again");
         }
+        evictOldest();
         return search;
     }
 

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     private static final int PASSWORD_BYTES = 16;
     private static final int LENGTH_BYTES = 4;
     private static final int SMALL_BYTES = 64;
+    /** Responses up to this size, which includes errors and stats, need no budget. */
+    private static final int SMALL_FRAME_BYTES = 128;
     /** The first answer has no header. */
     private static final int GREETING = 0;
 
@@ -39,7 +42,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     private final Runnable ended;
 
     /** A request without an answer. */
-    private record Call(int xid, CompletableFuture<Answer> answer) {}
+    private record Call(int xid, AtomicLong budget, CompletableFuture<Answer> answer) {}
 
     /**
      * An answer.
@@ -47,7 +50,10 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
      * @param error 0 when all is well
      * @param body what follows the header
      */
-    record Answer(int error, JuteReader body) {}
+    record Answer(int error, JuteReader body) {
+        /** The error of a response that exceeded its budget and was discarded. */
+        static final int TOO_LARGE = Integer.MIN_VALUE;
+    }
 
     private ServerSession(Runnable ended) {
         this.ended = ended;
@@ -79,7 +85,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         // Reading goes on where a server without a quorum lets clients read.
         request.writeBoolean(true);
         request.endFrame(frame);
-        calls.add(new Call(GREETING, new CompletableFuture<>()));
+        calls.add(new Call(GREETING, new AtomicLong(), new CompletableFuture<>()));
         connection.send(request.toByteBuffer());
         if (credentials != null) {
             JuteWriter body = new JuteWriter(SMALL_BYTES);
@@ -87,17 +93,21 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
             body.writeString("digest");
             body.writeBuffer(credentials);
             // Credentials that are refused end the session.
-            CompletableFuture<Answer> unused = ask(Xid.AUTH, OpCode.AUTH, body.toByteArray());
+            CompletableFuture<Answer> unused = ask(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
         }
     }
 
-    /** Asks the server; the answer fails with a {@link ServerBusyException} when the session ends before it comes. */
-    synchronized CompletableFuture<Answer> ask(OpCode operation, byte[] body) {
+    /**
+     * Sends a request. The future fails with a {@link ServerBusyException} if the session ends first.
+     *
+     * @param budget the bytes that responses may still take; several requests can share it
+     */
+    synchronized CompletableFuture<Answer> ask(OpCode operation, byte[] body, AtomicLong budget) {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
-        return ask(lastXid, operation, body);
+        return ask(lastXid, operation, body, budget);
     }
 
-    private synchronized CompletableFuture<Answer> ask(int xid, OpCode operation, byte[] body) {
+    private synchronized CompletableFuture<Answer> ask(int xid, OpCode operation, byte[] body, AtomicLong budget) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         Connection connection = server;
         if (end != null || connection == null) {
@@ -110,7 +120,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         request.writeInt(operation.code());
         request.writeRaw(body, 0, body.length);
         request.endFrame(frame);
-        calls.add(new Call(xid, answer));
+        calls.add(new Call(xid, budget, answer));
         connection.send(request.toByteBuffer());
         return answer;
     }
@@ -127,16 +137,21 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
             if (bytes.remaining() - LENGTH_BYTES < length) {
                 return true;
             }
-            byte[] frame = new byte[length];
             bytes.getInt();
-            bytes.get(frame);
-            take(JuteReader.of(frame));
+            Call call = next();
+            if (length > SMALL_FRAME_BYTES && call.budget().addAndGet(-length) < 0) {
+                bytes.position(bytes.position() + length);
+                call.answer().complete(new Answer(Answer.TOO_LARGE, JuteReader.of(new byte[0])));
+            } else {
+                byte[] frame = new byte[length];
+                bytes.get(frame);
+                take(call, JuteReader.of(frame));
+            }
         }
         return true;
     }
 
-    private void take(JuteReader frame) {
-        Call call = next();
+    private void take(Call call, JuteReader frame) {
         int xid = frame.readInt();
         if (call.xid() == GREETING) {
             // The first number is the version of the protocol, the second the timeout, which is 0 for no session.
@@ -184,6 +199,6 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     /** Ends the session. The server closes the connection then. */
     @Override
     public void close() {
-        CompletableFuture<Answer> unused = ask(OpCode.CLOSE_SESSION, new byte[0]);
+        CompletableFuture<Answer> unused = ask(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());
     }
 }

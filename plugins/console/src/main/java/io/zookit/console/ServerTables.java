@@ -78,7 +78,7 @@ final class ServerTables {
                 List<String> sessions =
                         list(ids).stream().map(id -> Zxid.text((Long) id)).toList();
                 Map<String, @Nullable Object> row = new LinkedHashMap<>();
-                row.put("path", path);
+                row.put("path", ResponseLimits.abbreviate(String.valueOf(path)));
                 row.put("watches", sessions.size());
                 row.put("sessions", sessions.subList(0, Math.min(sessions.size(), SESSIONS_MAX)));
                 rows.add(path + " " + String.join(" ", sessions), row);
@@ -181,6 +181,7 @@ final class ServerTables {
         private final String filter;
         private final List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         private int total;
+        private long chars;
 
         Rows(String filter) {
             this.filter = filter.toLowerCase(Locale.ROOT);
@@ -189,7 +190,8 @@ final class ServerTables {
         void add(String text, Map<String, @Nullable Object> row) {
             if (text.toLowerCase(Locale.ROOT).contains(filter)) {
                 total++;
-                if (rows.size() < ROWS_MAX) {
+                if (rows.size() < ROWS_MAX && chars < ResponseLimits.PAGE_CHARS) {
+                    chars += String.valueOf(row.get("path")).length();
                     rows.add(row);
                 }
             }

@@ -18,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The znodes as one client may see and change them: the server asks their ACLs. Any thread; each request waits for its answer. */
@@ -106,11 +108,34 @@ final class Znodes implements AutoCloseable {
         answered(ask(OpCode.DELETE, body.toByteArray()), path);
     }
 
-    /** Asks the same of several znodes at once; the answers are in their order. */
-    List<Answer> askAll(OpCode operation, List<String> paths) {
-        List<CompletableFuture<Answer>> asked =
-                paths.stream().map(path -> ask(operation, pathAndFlag(path))).toList();
-        return asked.stream().map(Znodes::await).toList();
+    /**
+     * Pipelines one read for each path, and returns the responses in order. Responses beyond the budget of the batch are discarded, and are
+     * requested again one at a time during the iteration.
+     */
+    Iterable<Answer> askAll(OpCode operation, List<String> paths) {
+        AtomicLong budget = new AtomicLong(ResponseLimits.BUFFER_BYTES);
+        List<CompletableFuture<Answer>> asked = paths.stream()
+                .map(path -> session().ask(operation, pathAndFlag(path), budget))
+                .toList();
+        return () -> IntStream.range(0, paths.size())
+                .mapToObj(i -> {
+                    Answer answer = await(asked.get(i));
+                    return answer.error() == Answer.TOO_LARGE
+                            ? withinLimit(ask(operation, pathAndFlag(paths.get(i))), paths.get(i))
+                            : answer;
+                })
+                .iterator();
+    }
+
+    private static Answer withinLimit(CompletableFuture<Answer> asked, String path) {
+        Answer answer = await(asked);
+        if (answer.error() == Answer.TOO_LARGE) {
+            throw new RefusedException(
+                    RefusedException.TOO_LARGE,
+                    "the children or data of " + ResponseLimits.abbreviate(path) + " exceed the console's limit of "
+                            + ResponseLimits.BUFFER_BYTES + " bytes; use zkCli.sh");
+        }
+        return answer;
     }
 
     private static byte[] pathAndFlag(String path) {
@@ -122,7 +147,7 @@ final class Znodes implements AutoCloseable {
     }
 
     private CompletableFuture<Answer> ask(OpCode operation, byte[] body) {
-        return session().ask(operation, body);
+        return session().ask(operation, body, new AtomicLong(ResponseLimits.BUFFER_BYTES));
     }
 
     private synchronized ServerSession session() {
@@ -135,7 +160,7 @@ final class Znodes implements AutoCloseable {
     }
 
     private static JuteReader answered(CompletableFuture<Answer> asked, String path) {
-        Answer answer = await(asked);
+        Answer answer = withinLimit(asked, path);
         if (answer.error() == ErrorCode.OK.code()) {
             return answer.body();
         }

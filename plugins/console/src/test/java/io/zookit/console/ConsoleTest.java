@@ -264,4 +264,18 @@ class ConsoleTest {
             assertPage(404, "/a does not exist", user.get(API + "znode", "path", "/a"));
         }
     }
+
+    @Test
+    void longNamesAreAbbreviatedInAPageAndPagedInASearch() {
+        create("/long", "");
+        for (int i = 0; i < 20; i++) {
+            create("/long/" + i + "n".repeat(300_000), "");
+        }
+        Page children = guest.get(API + "children", "path", "/long");
+        assertPage(200, "… (300001 characters)", children);
+        assertTrue(children.text().length() < 100_000);
+        Page found = guest.get(API + "search", "path", "/long", "text", "nnn");
+        assertPage(200, "\"done\":false", found);
+        assertTrue(found.text().length() < 3 * ResponseLimits.PAGE_CHARS);
+    }
 }
