@@ -17,16 +17,33 @@ public final class SnapshotInput {
     private static final int BELIEVED_BYTES_MAX = 1 << 20;
 
     private final InputStream in;
+    private final long valueBytesMax;
     private final Adler32 sum = new Adler32();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
     private int summedUpTo;
     private long offset;
 
     /**
+     * Creates a reader for a stored snapshot, whose values may have any length.
+     *
      * @param in the stream, which is read in large parts
      */
     public SnapshotInput(InputStream in) {
+        this(in, Long.MAX_VALUE);
+    }
+
+    /**
+     * Creates a reader for an untrusted stream.
+     *
+     * @param valueBytesMax a path, value or ACL that claims to be larger is rejected before it is read
+     */
+    public SnapshotInput(InputStream in, long valueBytesMax) {
         this.in = in;
+        this.valueBytesMax = valueBytesMax;
+    }
+
+    long valueBytesMax() {
+        return valueBytesMax;
     }
 
     /** How many (unpacked) bytes were read. */
@@ -56,6 +73,10 @@ public final class SnapshotInput {
         int length = readInt();
         if (length < -1) {
             throw new SnapshotFormatException("a length of " + length);
+        }
+        if (length > valueBytesMax) {
+            throw new SnapshotFormatException("a value of " + length + " bytes at offset " + offset()
+                    + " exceeds the limit of " + valueBytesMax + " bytes");
         }
         return length == -1 ? null : read(length);
     }

@@ -18,6 +18,11 @@ public final class SnapshotReader {
     /** In the place of the zxid of a snapshot that says it itself, at its end. */
     public static final long UNNAMED = -1;
 
+    /** The approximate heap size of an ACL entry without its text. */
+    private static final int ACL_ENTRY_BYTES = 96;
+    /** All ACLs together may take this multiple of the limit for one value. */
+    private static final int ALL_ACLS_FACTOR = 4;
+
     private final SnapshotInput in;
     private final long zxid;
     private final SnapshotSink sink;
@@ -65,14 +70,30 @@ public final class SnapshotReader {
         return count;
     }
 
+    /** The lists are held in memory before any checksum confirms their counts, so the counts are checked against the limit of the input. */
     private void readLists() throws IOException {
+        long totalBytes = 0;
         for (int left = count("access lists"); left > 0; left--) {
             long number = in.readLong();
+            int entries = count("entries of a list");
+            long listBytes = (entries + 1L) * ACL_ENTRY_BYTES;
+            totalBytes += listBytes;
+            checkAclBytes(listBytes, totalBytes);
             List<Acl> list = new ArrayList<>();
-            for (int entries = count("entries of a list"); entries > 0; entries--) {
+            for (; entries > 0; entries--) {
+                long start = in.offset();
                 list.add(new Acl(in.readInt(), new Id(in.readText(), in.readText())));
+                listBytes += in.offset() - start;
+                totalBytes += in.offset() - start;
+                checkAclBytes(listBytes, totalBytes);
             }
             lists.put(number, List.copyOf(list));
+        }
+    }
+
+    private void checkAclBytes(long listBytes, long totalBytes) throws SnapshotFormatException {
+        if (listBytes > in.valueBytesMax() || totalBytes / ALL_ACLS_FACTOR > in.valueBytesMax()) {
+            throw new SnapshotFormatException("the ACLs at offset " + in.offset() + " exceed the memory limit");
         }
     }
 

@@ -10,7 +10,9 @@ import io.zookit.spi.storage.SnapshotSink;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -175,5 +177,43 @@ class SnapshotStreamTest {
                 assertThrows(IOException.class, () -> read(damaged, ZXID), "byte " + at);
             }
         }
+    }
+
+    /** Reads a start that is followed by zeros without end, so only a limit can stop the reader. */
+    private static void assertRejectedEarly(ByteBuffer start) {
+        InputStream zeros = new InputStream() {
+            @Override
+            public int read() {
+                return 0;
+            }
+        };
+        SnapshotInput in = new SnapshotInput(
+                new SequenceInputStream(new ByteArrayInputStream(start.array(), 0, start.position()), zeros), 1 << 20);
+        assertThrows(SnapshotFormatException.class, new SnapshotReader(in, SnapshotReader.UNNAMED, new Told())::read);
+        assertTrue(in.offset() < 1 << 20, () -> "offset " + in.offset());
+    }
+
+    private static ByteBuffer headerWithoutSessions() {
+        return ByteBuffer.allocate(100)
+                .putInt(SnapshotLayout.MAGIC)
+                .putInt(SnapshotLayout.VERSION)
+                .putLong(0)
+                .putInt(0);
+    }
+
+    @Test
+    void aWrongLengthOrCountInAnUploadIsRejectedEarly() {
+        int wrong = Integer.MAX_VALUE - 100;
+        // The number of ACLs, the entries of an ACL, a scheme, a path, and the data of the root.
+        assertRejectedEarly(headerWithoutSessions().putInt(wrong));
+        assertRejectedEarly(headerWithoutSessions().putInt(1).putLong(1).putInt(wrong));
+        assertRejectedEarly(headerWithoutSessions()
+                .putInt(1)
+                .putLong(1)
+                .putInt(1)
+                .putInt(31)
+                .putInt(wrong));
+        assertRejectedEarly(headerWithoutSessions().putInt(0).putInt(wrong));
+        assertRejectedEarly(headerWithoutSessions().putInt(0).putInt(0).putInt(wrong));
     }
 }

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,35 +29,41 @@ final class AdminPages {
     private static final int OK = 200;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    private static final int WRONG_METHOD = 405;
     private static final int UNAVAILABLE = 503;
     /** Answered by each server that serves, and by no other. */
     private static final String SERVES = "ruok";
 
+    /** The commands that change state, besides the {@link StateCommands}. */
+    private static final Set<String> MUTATING =
+            Set.of("connection_stat_reset", "observer_connection_stat_reset", "set_trace_mask", "stat_reset");
+    /** The names and aliases of the commands whose responses grow with the data. */
+    private static final Set<String> BULK = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
+
     private final WatchedServer server;
     private final StateCommands commands;
-    private final WebPages others;
+    private final CrossSiteGuard guard;
     private final HealthPages health;
     private final String list;
     private final BooleanSupplier isLocal;
 
     /**
      * @param commands those that give away or replace all data
-     * @param others tells requests of other sites' pages
+     * @param guard rejects requests that pages of other sites trigger
      * @param path where the list of commands is
      * @param isLocal whether only this machine reaches the port; asked for each request
      */
-    AdminPages(WatchedServer server, StateCommands commands, WebPages others, String path, BooleanSupplier isLocal) {
+    AdminPages(
+            WatchedServer server, StateCommands commands, CrossSiteGuard guard, String path, BooleanSupplier isLocal) {
         this.server = server;
         this.commands = commands;
-        this.others = others;
+        this.guard = guard;
         this.health = new HealthPages(server);
         this.list = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         this.isLocal = isLocal;
     }
 
     HttpAnswer answer(HttpRequest request) {
-        if (others.asksForAnother(request, isLocal.getAsBoolean())) {
+        if (guard.isForeign(request, isLocal.getAsBoolean())) {
             return HttpAnswer.text(
                     FORBIDDEN,
                     "a page of another site may not ask this server; a proxy's name belongs into admin.hostNames\n");
@@ -71,12 +78,30 @@ final class AdminPages {
         Optional<Command> command =
                 request.path().startsWith(list + "/") ? StateCommands.find(name(request)) : Optional.empty();
         if (command.isPresent()) {
-            return state(command.get(), request);
+            return guard.mayChangeState(request) ? state(command.get(), request) : crossSiteChange();
+        }
+        if (request.path().startsWith(list + "/") && MUTATING.contains(fullName(name(request)))) {
+            if (!request.method().equals("GET")) {
+                return HttpAnswer.methodNotAllowed("GET");
+            }
+            return guard.mayChangeState(request) ? command(request) : crossSiteChange();
         }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return HttpAnswer.text(WRONG_METHOD, "only GET is answered here\n");
+            return HttpAnswer.methodNotAllowed("GET, HEAD");
         }
         return health.answer(request).orElseGet(() -> command(request));
+    }
+
+    /** Returns whether the response for a path can need much memory. */
+    boolean isBulk(String path) {
+        return path.startsWith(list + "/") && BULK.contains(path.substring(list.length() + 1));
+    }
+
+    private HttpAnswer crossSiteChange() {
+        return HttpAnswer.text(
+                FORBIDDEN,
+                "this command changes state, and the request may come from another site. Use curl or a link at " + list
+                        + "; in a browser, the host must be localhost, an IP address or listed in admin.hostNames\n");
     }
 
     private static HttpAnswer shown(PluginPages pages, HttpRequest request) {

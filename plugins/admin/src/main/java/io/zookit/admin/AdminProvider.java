@@ -97,7 +97,7 @@ public final class AdminProvider implements MetricsExporterProvider {
         PluginPort port =
                 new PluginPort(place, encryption(settings), TLS, context, LoggerFactory.getLogger(AdminServer.class));
         context.measure("insecure_admin_count", port::plainClients);
-        return new AdminServer(port, commands(context), WebPages.of(settings), path);
+        return new AdminServer(port, commands(context), CrossSiteGuard.of(settings), path);
     }
 
     private static StateCommands commands(PluginContext context) {

@@ -12,25 +12,25 @@ final class AdminServer implements MetricsExporter {
 
     private final PluginPort port;
     private final StateCommands commands;
-    private final WebPages others;
+    private final CrossSiteGuard guard;
     private final String path;
 
     /**
      * @param commands those that give away or replace all data
-     * @param others tells requests of other sites' pages
+     * @param guard rejects requests that pages of other sites trigger
      * @param path where the list of commands is
      */
-    AdminServer(PluginPort port, StateCommands commands, WebPages others, String path) {
+    AdminServer(PluginPort port, StateCommands commands, CrossSiteGuard guard, String path) {
         this.port = port;
         this.commands = commands;
-        this.others = others;
+        this.guard = guard;
         this.path = path;
     }
 
     @Override
     public void start(WatchedServer server) {
-        AdminPages pages = new AdminPages(server, commands, others, path, this::isLocal);
-        port.open(new PluginPort.Offer("admin commands", path, REMEDY), pages::answer);
+        AdminPages pages = new AdminPages(server, commands, guard, path, this::isLocal);
+        port.open(new PluginPort.Offer("admin commands", path, REMEDY), pages::answer, pages::isBulk);
     }
 
     /** Whether only this machine reaches the port. Asked by the first requests, the port may be about to say where it is. */

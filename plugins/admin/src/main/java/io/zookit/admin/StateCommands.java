@@ -31,6 +31,11 @@ final class StateCommands {
     private static final Command SNAPSHOT = new Command("snapshot", List.of("snap"));
     private static final Command RESTORE = new Command("restore", List.of("rest"));
 
+    /** Not "Digest": ZooKeeper's scheme of that name is unrelated to HTTP's, and clients would attempt the wrong one. */
+    private static final String CHALLENGE = "ZooKeeper realm=\"admin\"";
+    /** One path, value or ACL of an upload may take this fraction of the heap. A corrupt length cannot allocate more. */
+    private static final int VALUE_HEAP_DIVISOR = 16;
+
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -78,9 +83,10 @@ final class StateCommands {
      */
     HttpAnswer answer(Command command, HttpRequest request, StateAccess state) {
         boolean takes = command.equals(SNAPSHOT);
-        if (request.method().equals("POST") == takes) {
-            return failure(
-                    WRONG_METHOD, command, takes ? "a snapshot is asked for by GET" : "a snapshot is sent by POST");
+        String method = takes ? "GET" : "POST";
+        if (!request.method().equals(method)) {
+            return failure(WRONG_METHOD, command, "method not allowed; use " + method)
+                    .with("Allow", method);
         }
         try {
             return refusal(command, request, state)
@@ -119,7 +125,8 @@ final class StateCommands {
     }
 
     private static HttpAnswer failure(int status, Command command, String reason) {
-        return HttpAnswer.json(status, AdminPages.fields(command.name(), Map.of(), reason));
+        HttpAnswer answer = HttpAnswer.json(status, AdminPages.fields(command.name(), Map.of(), reason));
+        return status == UNAUTHORIZED ? answer.with("WWW-Authenticate", CHALLENGE) : answer;
     }
 
     private static HttpAnswer snapshot(HttpRequest request, StateAccess state) {
@@ -154,14 +161,17 @@ final class StateCommands {
             long zxid = state.restore(sink -> read(request.body(), sink));
             return HttpAnswer.json(OK, AdminPages.fields(RESTORE.name(), Map.of("last_zxid", zxid), null));
         } catch (UncheckedIOException broken) {
-            return failure(
-                    FAILED, RESTORE, "this is no whole snapshot, and nothing has changed: " + broken.getMessage());
+            return failure(FAILED, RESTORE, "the snapshot is invalid, and nothing has changed: " + broken.getMessage());
         }
     }
 
     private static void read(InputStream body, SnapshotSink sink) {
         try {
-            new SnapshotReader(new SnapshotInput(body), SnapshotReader.UNNAMED, sink).read();
+            new SnapshotReader(
+                            new SnapshotInput(body, Runtime.getRuntime().maxMemory() / VALUE_HEAP_DIVISOR),
+                            SnapshotReader.UNNAMED,
+                            sink)
+                    .read();
         } catch (IOException broken) {
             throw new UncheckedIOException(broken.getMessage(), broken);
         }

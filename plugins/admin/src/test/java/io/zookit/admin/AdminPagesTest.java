@@ -26,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,9 +90,9 @@ class AdminPagesTest {
     private static final StateCommands COMMANDS = new StateCommands(
             new RateLimit(ServerClock.system(), 0), new RateLimit(ServerClock.system(), 0), true, true);
 
-    private static final WebPages NO_OTHERS = new WebPages(Set.of());
+    private static final CrossSiteGuard GUARD = new CrossSiteGuard(Set.of());
 
-    private final AdminPages pages = new AdminPages(SERVER, COMMANDS, NO_OTHERS, "/a\"<&", () -> true);
+    private final AdminPages pages = new AdminPages(SERVER, COMMANDS, GUARD, "/a\"<&", () -> true);
 
     private static HttpRequest request(
             String method, String path, Map<String, String> parameters, Map<String, String> headers) {
@@ -122,7 +123,7 @@ class AdminPagesTest {
     /** Where the commands are is for the configuration to say. */
     @Test
     void theCommandsGoBeforeThePagesOfOthers() {
-        AdminPages same = new AdminPages(SERVER, COMMANDS, NO_OTHERS, "/shown", () -> true);
+        AdminPages same = new AdminPages(SERVER, COMMANDS, GUARD, "/shown", () -> true);
         assertEquals(
                 200,
                 same.answer(request("GET", "/shown/ruok", Map.of(), Map.of())).status());
@@ -211,8 +212,8 @@ class AdminPagesTest {
         "localhost:8080, same-origin, 200"
     })
     void aProxyMayHaveTheNamesOfTheConfiguration(String host, String site, int status) {
-        AdminPages named =
-                new AdminPages(SERVER, COMMANDS, new WebPages(Set.of("zoo.example.org")), "/commands", () -> true);
+        AdminPages named = new AdminPages(
+                SERVER, COMMANDS, new CrossSiteGuard(Set.of("zoo.example.org")), "/commands", () -> true);
         Map<String, String> headers = Map.of("host", host, "sec-fetch-site", site, "sec-fetch-mode", "cors");
         assertEquals(
                 status,
@@ -231,8 +232,48 @@ class AdminPagesTest {
 
     @Test
     void aPortForOtherMachinesHasAnyName() {
-        AdminPages open = new AdminPages(SERVER, COMMANDS, NO_OTHERS, "/commands", () -> false);
+        AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> false);
         Map<String, String> headers = Map.of("host", "zoo.example.org:8080");
+        assertEquals(
+                200,
+                open.answer(request("GET", "/commands/ruok", Map.of(), headers)).status());
+    }
+
+    /** The headers that real clients send, for a port that other machines reach. */
+    @ParameterizedTest
+    @CsvSource(
+            nullValues = "-",
+            value = {
+                // curl and PowerShell
+                "zoo1:8080, curl/8.5.0, -, -, -, 200",
+                "zoo1:8080, Mozilla/5.0 PowerShell/7.4, -, -, -, 200",
+                // A browser with fetch metadata: typed, own link, frame of another site or port, DNS rebinding
+                "localhost:8080, Mozilla/5.0, en, none, -, 200",
+                "localhost:8080, Mozilla/5.0, en, same-origin, -, 200",
+                "localhost:8080, Mozilla/5.0, en, cross-site, -, 403",
+                "localhost:8080, Mozilla/5.0, en, same-site, -, 403",
+                "other.example:8080, Mozilla/5.0, en, same-origin, -, 403",
+                // A browser without it: own link, another site, a suppressed referrer, DNS rebinding
+                "192.0.2.1:8080, Mozilla/5.0, en, -, http://192.0.2.1:8080/commands, 200",
+                "192.0.2.1:8080, Mozilla/5.0, en, -, http://other.example/, 403",
+                "192.0.2.1:8080, Mozilla/5.0, en, -, -, 403",
+                "other.example:8080, Mozilla/5.0, en, -, http://other.example:8080/, 403"
+            })
+    void anotherSiteCannotChangeState(
+            String host, String agent, String language, String site, String referrer, int status) {
+        Map<String, String> headers =
+                new HashMap<>(Map.of("host", host, "user-agent", agent, "sec-fetch-mode", "navigate"));
+        headers.put("accept-language", language);
+        headers.put("sec-fetch-site", site);
+        headers.put("referer", referrer);
+        AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> false);
+        for (String command : List.of("stat_reset", "snapshot")) {
+            assertEquals(
+                    status,
+                    open.answer(request("GET", "/commands/" + command, Map.of(), headers))
+                            .status(),
+                    command);
+        }
         assertEquals(
                 200,
                 open.answer(request("GET", "/commands/ruok", Map.of(), headers)).status());

@@ -185,4 +185,18 @@ class StateCommandsTest {
         assertEquals(503, ask("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
         assertEquals(503, ask("POST", "restore", "ip", Map.of(), new byte[0]).status());
     }
+
+    @ParameterizedTest
+    @CsvSource({"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"})
+    void otherMethodsTakeNoSnapshot(String method) {
+        HttpAnswer answer = ask(method, "snapshot", "ip", Map.of(), new byte[0]);
+        assertEquals(405, answer.status());
+        assertEquals("GET", answer.headers().get("Allow"));
+        assertEquals(0, snapshots.take(), "the rate limit is unused");
+    }
+
+    @Test
+    void status401HasAChallenge() {
+        assertTrue(ask("GET", "snapshot", null, Map.of(), new byte[0]).headers().containsKey("WWW-Authenticate"));
+    }
 }

@@ -27,6 +27,7 @@ public final class Pieces {
     private final Function<List<Object>, Object> whole;
     private final List<Object> taken = new ArrayList<>();
     private int size;
+    private boolean truncated;
 
     private Pieces(Stream<?> pieces, Function<List<Object>, Object> whole) {
         this.rest = pieces.iterator();
@@ -75,13 +76,22 @@ public final class Pieces {
 
     /** Says whether there may be more. */
     private boolean takeSome() {
-        for (int left = PIECES_PER_TURN; left > 0 && rest.hasNext(); left--) {
+        for (int left = PIECES_PER_TURN; left > 0 && size < PIECES_MAX && rest.hasNext(); left--) {
             Object piece = rest.next();
+            size++;
+            // One entry can exceed the limit alone, such as a session with all its watches.
+            if (piece instanceof Map.Entry<?, ?> entry && entry.getValue() instanceof Collection<?> values) {
+                int kept = Math.min(values.size(), PIECES_MAX - size);
+                size += kept;
+                if (kept < values.size()) {
+                    truncated = true;
+                    piece = Map.entry(
+                            entry.getKey(), values.stream().limit(kept).toList());
+                }
+            }
             taken.add(piece);
-            Object value = piece instanceof Map.Entry<?, ?> entry ? entry.getValue() : piece;
-            size += value instanceof Collection<?> several ? 1 + several.size() : 1;
         }
-        return rest.hasNext();
+        return truncated || rest.hasNext();
     }
 
     private Object whole() {

@@ -204,6 +204,16 @@ class AdminCommandsTest {
     }
 
     @Test
+    void theBoundAlsoTruncatesASingleEntry() {
+        facts.byPath = List.of(new PathWatches("/a", Collections.nCopies(2 * Pieces.PIECES_MAX, 1L)));
+        CommandAnswer answer = answer("watches_by_path", Map.of());
+        assertTrue(String.valueOf(answer.error()).contains("200000 entries"));
+        assertEquals(
+                Map.of("/a", Collections.nCopies(Pieces.PIECES_MAX - 1, 1L)),
+                answer.facts().get("path_to_session_ids"));
+    }
+
+    @Test
     void resetsAreDone() {
         facts("srst");
         facts("crst");

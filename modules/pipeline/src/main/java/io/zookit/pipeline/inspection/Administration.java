@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -62,11 +63,17 @@ public final class Administration implements StateAccess, AutoCloseable {
     @Override
     public Clearance clearance(PeerFacts client, String scheme, byte[] given) {
         List<Id> identities = credentials.prove(client, scheme, given);
-        if (identities.isEmpty()) {
+        if (identities.isEmpty() || !hasRequiredScheme(identities)) {
             return Clearance.UNPROVED;
         }
         boolean mayAll = inspection.ask(() -> mayAll(identities));
         return mayAll ? Clearance.GRANTED : Clearance.DENIED;
+    }
+
+    /** Applies {@code enforce.auth}, as the client port does. */
+    private boolean hasRequiredScheme(List<Id> identities) {
+        Set<String> required = facts.options().limits().requiredSchemes();
+        return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
     }
 
     private boolean mayAll(List<Id> identities) {

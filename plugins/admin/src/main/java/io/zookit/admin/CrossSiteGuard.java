@@ -1,0 +1,101 @@
+package io.zookit.admin;
+
+import io.zookit.http.HttpRequest;
+import io.zookit.spi.Settings;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Detects requests that a page of another site triggers in a browser. Most commands need no password, so a browser that can reach the port must
+ * not become a way in. Clients that are not browsers are unaffected.
+ */
+final class CrossSiteGuard {
+    /** {@code localhost} and literal addresses: names that no other site can have. */
+    private static final Pattern OWN_NAME =
+            Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9_-]+(\\.[a-z0-9_-]+)*");
+
+    private static final Pattern AUTHORITY = Pattern.compile("https?://([^/]+)/");
+
+    private final Set<String> names;
+
+    /**
+     * Creates a guard that accepts these host names in addition to {@code localhost} and IP addresses.
+     *
+     * @param names in lower case, without a port
+     */
+    CrossSiteGuard(Set<String> names) {
+        this.names = names;
+    }
+
+    /**
+     * Reads the names.
+     *
+     * @throws io.zookit.spi.SettingException if one is not a host name
+     */
+    static CrossSiteGuard of(Settings settings) {
+        Set<String> names = Arrays.stream(settings.text("hostNames").orElse("").split(",", -1))
+                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
+        if (!names.stream().allMatch(name -> NAME.matcher(name).matches())) {
+            throw settings.invalid("hostNames", "expected names of hosts without a port, separated by commas");
+        }
+        return new CrossSiteGuard(names);
+    }
+
+    /**
+     * Returns whether another site could read or embed the response. Following a link from another site is allowed.
+     *
+     * @param local whether the port is bound to loopback, where an unknown host name indicates DNS rebinding
+     */
+    boolean isForeign(HttpRequest request, boolean local) {
+        boolean embedded = request.header("sec-fetch-site")
+                        .filter("cross-site"::equals)
+                        .isPresent()
+                && request.header("sec-fetch-mode").filter("navigate"::equals).isEmpty();
+        return embedded || (local && !hasKnownHost(request));
+    }
+
+    /** Returns whether a request may change state: it is not from a browser, or the user typed it or followed a link on this port. */
+    boolean mayChangeState(HttpRequest request) {
+        Optional<String> site = request.header("sec-fetch-site");
+        if (site.isPresent()) {
+            return hasKnownHost(request)
+                    && (site.get().equals("same-origin") || site.get().equals("none"));
+        }
+        // Browsers send fetch metadata only to localhost and over TLS. Elsewhere a page can suppress its referrer, so
+        // one is required.
+        return !isBrowser(request) || (hasKnownHost(request) && hasOwnReferrer(request));
+    }
+
+    /** PowerShell also calls itself Mozilla, but sends no language. A page can remove neither header without a CORS preflight. */
+    private static boolean isBrowser(HttpRequest request) {
+        return request.header("origin").isPresent()
+                || (request.header("user-agent").orElse("").startsWith("Mozilla/")
+                        && request.header("accept-language").isPresent());
+    }
+
+    private boolean hasOwnReferrer(HttpRequest request) {
+        Matcher referrer = AUTHORITY.matcher(request.header("referer").orElse(""));
+        return referrer.lookingAt()
+                && (referrer.group(1).equalsIgnoreCase(request.header("host").orElse(""))
+                        || isNamed(referrer.group(1)));
+    }
+
+    private boolean hasKnownHost(HttpRequest request) {
+        return request.header("host")
+                .map(host -> OWN_NAME.matcher(host).matches() || isNamed(host))
+                .orElse(true);
+    }
+
+    private boolean isNamed(String host) {
+        return names.contains(host.replaceFirst(":[0-9]+$", "").toLowerCase(Locale.ROOT));
+    }
+}
