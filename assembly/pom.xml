@@ -443,6 +443,24 @@
             <build>
                 <plugins>
                     <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>debian-changelog</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <gzip src="../CHANGELOG.md" destfile="${project.build.directory}/changelog.gz"/>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
                         <groupId>org.vafer</groupId>
                         <artifactId>jdeb</artifactId>
                         <executions>
@@ -490,6 +508,16 @@
                                             <src>${project.basedir}/../deploy/debian/zoo.cfg</src>
                                             <dst>/etc/zookit/zoo.cfg</dst>
                                             <conffile>true</conffile>
+                                        </data>
+                                        <data>
+                                            <type>file</type>
+                                            <src>${project.basedir}/../deploy/debian/copyright</src>
+                                            <dst>/usr/share/doc/zookit/copyright</dst>
+                                        </data>
+                                        <data>
+                                            <type>file</type>
+                                            <src>${project.build.directory}/changelog.gz</src>
+                                            <dst>/usr/share/doc/zookit/changelog.gz</dst>
                                         </data>
                                     </dataSet>
                                 </configuration>

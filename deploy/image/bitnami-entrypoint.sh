@@ -47,9 +47,21 @@ is_yes() {
   return 1
 }
 
+# Prints key=value, escaped so that a properties file gives back the value unchanged.
+property() {
+  local value="$2" backslash=$'\\'
+  value="${value//"$backslash"/"$backslash$backslash"}"
+  value="${value//$'\n'/"${backslash}n"}"
+  value="${value//$'\r'/"${backslash}r"}"
+  case "$value" in
+    [[:blank:]]*) value="$backslash$value" ;;
+  esac
+  printf '%s=%s\n' "$1" "$value"
+}
+
 # key=value when there is a value.
 line() {
-  [ -z "$2" ] || echo "$1=$2"
+  [ -z "$2" ] || property "$1" "$2"
 }
 
 switch() {
@@ -177,7 +189,7 @@ write_configuration() {
   write_servers
   for name in $(compgen -e ZOO_CFG_); do
     key="${name#ZOO_CFG_}"
-    echo "${key//_/.}=${!name}"
+    property "${key//_/.}" "${!name}"
   done
 }
 
@@ -218,7 +230,7 @@ if [ ! -f "$conf/zoo.cfg" ]; then
       (umask 077 && echo "$logins" > "$ZOOCFGDIR/zoo_jaas.conf")
     fi
   fi
-  write_configuration > "$ZOOCFGDIR/zoo.cfg"
+  (umask 077; write_configuration > "$ZOOCFGDIR/zoo.cfg")
 fi
 if [ ! -f "$data/myid" ]; then
   echo "${ZOO_SERVER_ID:-1}" > "$data/myid"

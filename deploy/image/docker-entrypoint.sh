@@ -76,7 +76,8 @@ export ZOOCFGDIR="$ZOO_CONF_DIR"
 if [ "${1:-}" = zkServer.sh ]; then
   if [ ! -f "$ZOO_CONF_DIR/zoo.cfg" ]; then
     writable_configuration "$ZOO_CONF_DIR"
-    write_configuration > "$ZOOCFGDIR/zoo.cfg"
+    # ZOO_CFG_EXTRA can contain passwords.
+    (umask 077; write_configuration > "$ZOOCFGDIR/zoo.cfg")
   fi
   if [ ! -f "$ZOO_DATA_DIR/myid" ]; then
     echo "${ZOO_MY_ID:-1}" > "$ZOO_DATA_DIR/myid"

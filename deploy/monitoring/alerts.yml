@@ -1,10 +1,10 @@
-# Alert rules for Prometheus; docs/monitoring.md says what to do. The label "job" tells ensembles apart: each has a scrape job of its own, whose
-# name begins with "zookeeper", such as "zookeeper" or "zookeeper-orders".
+# Alert rules for Prometheus; see docs/monitoring.md. Each ensemble needs its own scrape job, because the rules group by the label "job". Start
+# the job name with "zookeeper", as in "zookeeper-orders". Targets of the Helm chart's ServiceMonitor match under any name.
 groups:
   - name: zookeeper
     rules:
       - alert: ZooKeeperMemberDown
-        expr: 'up{job=~"zookeeper.*"} == 0'
+        expr: 'up{job=~"zookeeper.*|.*zookit.*"} == 0 or up{app_kubernetes_io_name="zookit"} == 0'
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -73,3 +73,15 @@ podAntiAffinity:
         {{- toYaml $term | nindent 8 }}
 {{- end -}}
 {{- end -}}
+
+{{/* Fails if the heap exceeds the memory limit: the kernel would kill each server as its heap fills. */}}
+{{- define "zookit.checkHeap" -}}
+{{- $limit := include "zookit.text" (dig "limits" "memory" "" (default dict .Values.resources)) -}}
+{{- $suffix := regexFind "[A-Za-z]*$" $limit -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
+{{- $limitBytes := mulf (trimSuffix $suffix $limit | float64) (get $units $suffix | float64) -}}
+{{- $heap := include "zookit.text" (dig "ZK_SERVER_HEAP" .Values.heap (default dict .Values.env)) -}}
+{{- if and (gt $limitBytes 0.0) (gt (mulf $heap 1048576) $limitBytes) -}}
+{{- fail (printf "the heap (%s MB) exceeds resources.limits.memory (%s): set the limit to twice the heap" $heap $limit) -}}
+{{- end -}}
+{{- end -}}

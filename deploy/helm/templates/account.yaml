@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 automountServiceAccountToken: false
@@ -10,7 +10,7 @@ automountServiceAccountToken: false
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 rules:
@@ -22,14 +22,14 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "zookit.name" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "zookit.name" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}

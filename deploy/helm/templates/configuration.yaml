@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 data:

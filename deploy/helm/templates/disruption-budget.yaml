@@ -2,7 +2,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 spec:

@@ -2,7 +2,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
     {{- with .Values.metrics.labels }}
@@ -13,6 +13,9 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: {{ .Release.Name | quote }}
       app.kubernetes.io/component: servers
+  # The job is named after the Service, so the alert for a member that is down recognizes the targets by this label.
+  targetLabels:
+    - app.kubernetes.io/name
   endpoints:
     - port: metrics
 {{- end }}

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 spec:

@@ -41,5 +41,5 @@ spec:
       volumes:
         - name: configuration
           configMap:
-            name: {{ include "zookit.name" . }}
+            name: {{ include "zookit.name" . | quote }}
             optional: true

@@ -1,7 +1,8 @@
+{{- include "zookit.checkHeap" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "zookit.name" . }}
+  name: {{ include "zookit.name" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 spec:
@@ -29,7 +30,7 @@ spec:
         {{ $key | quote }}: {{ include "zookit.text" $value | quote }}
         {{- end }}
     spec:
-      serviceAccountName: {{ include "zookit.name" . }}
+      serviceAccountName: {{ include "zookit.name" . | quote }}
       automountServiceAccountToken: true
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       {{- include "zookit.pullSecrets" . | nindent 6 }}
@@ -110,7 +111,7 @@ spec:
           securityContext:
             {{- include "zookit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            - name: {{ .Values.persistence.name }}
+            - name: {{ .Values.persistence.name | quote }}
               mountPath: /data
             - name: configuration
               mountPath: /etc/zookit
@@ -127,11 +128,11 @@ spec:
       volumes:
         - name: configuration
           configMap:
-            name: {{ include "zookit.name" . }}
+            name: {{ include "zookit.name" . | quote }}
         - name: tmp
           emptyDir: {}
         {{- if not .Values.persistence.enabled }}
-        - name: {{ .Values.persistence.name }}
+        - name: {{ .Values.persistence.name | quote }}
           emptyDir: {}
         {{- end }}
         {{- with .Values.tls.clients.secret }}
@@ -149,7 +150,7 @@ spec:
   {{- if .Values.persistence.enabled }}
   volumeClaimTemplates:
     - metadata:
-        name: {{ .Values.persistence.name }}
+        name: {{ .Values.persistence.name | quote }}
       spec:
         accessModes:
           {{- toYaml .Values.persistence.accessModes | nindent 10 }}

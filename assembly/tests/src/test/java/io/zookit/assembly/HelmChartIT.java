@@ -78,6 +78,11 @@ class HelmChartIT {
                 "replicas=many",
                 "replica=3",
                 "tls.clients.only=true",
+                "heap=1025",
+                "env.ZK_SERVER_HEAP=2048",
+                "resources.limits.memory=512M",
+                "resources.limits.memory=0.25Gi",
+                "resources.limits.memory=500000000",
                 "persistence.directory=../x",
                 // A number is another text than the one that was typed: 1.10 would be 1.1.
                 "image.tag=110"
@@ -85,6 +90,34 @@ class HelmChartIT {
     void whatWouldCountDifferentlyIsRefused(String value) {
         IOException refused = assertThrows(IOException.class, () -> Chart.render(directory, "--set", value));
         assertTrue(refused.getMessage().contains("Error"), refused.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"heap=1024", "heap=2048,resources.limits.memory=4G", "heap=2048,resources.limits=null"})
+    void aHeapWithinTheMemoryLimitIsAccepted(String values) throws Exception {
+        String heap = Chart.environment(container(Chart.render(directory, "--set", values)))
+                .get("ZK_SERVER_HEAP");
+        assertEquals(values.split("[=,]")[1], heap);
+    }
+
+    @Test
+    void namesThatLookLikeOtherYamlTypesStayText() throws Exception {
+        Chart chart = Chart.render(directory, "--namespace", "2026", "--set-string", "fullnameOverride=true");
+        Object account = Chart.at(chart.resource("RoleBinding", "true"), "subjects", 0);
+        assertEquals("2026", Chart.at(account, "namespace"));
+        assertEquals("true", Chart.at(account, "name"));
+    }
+
+    @Test
+    void theMemberDownAlertMatchesTheServiceMonitorUnderAnyName() throws Exception {
+        Chart chart = Chart.render(directory, "--set", "metrics.serviceMonitor=true,fullnameOverride=orders");
+        String label = Chart.text(chart.resource("ServiceMonitor", "orders"), "spec", "targetLabels", 0);
+        String value = Chart.text(chart.resource("Service", "-headless"), "metadata", "labels", label);
+        String selector = "up{" + label.replaceAll("\\W", "_") + "=\"" + value + "\"} == 0";
+        assertTrue(
+                Files.readString(Chart.FOLDER.resolveSibling("monitoring/alerts.yml"))
+                        .contains(selector),
+                selector);
     }
 
     @Test

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -216,6 +219,30 @@ class ImageEntryIT {
         try (Running refused = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
             assertEquals(1, refused.exitCode(), refused::text);
             assertTrue(refused.text().contains("2 users and 1 passwords"), refused.text());
+        }
+    }
+
+    @Test
+    void passwordsArriveUnchangedInAFileThatOnlyItsOwnerCanRead() throws Exception {
+        String password = " a\\tb\\\\c&\"$d\nsnapCount=2\\";
+        Map<String, String> variables = bitnami(Server.freePort());
+        variables.put("ZOO_TLS_CLIENT_ENABLE", "yes");
+        variables.put("ZOO_TLS_CLIENT_KEYSTORE_PASSWORD", password);
+        variables.put("ZOO_CFG_ssl_trustStore_password", password);
+        // An invalid value ends the server right after the file is written.
+        variables.put("ZOO_TICK_TIME", "invalid");
+        try (Running bitnami = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN);
+                Running official = enter("docker-entrypoint.sh", official(Server.freePort()), "version")) {
+            assertTrue(bitnami.exitCode() != 0, bitnami::text);
+            assertEquals(0, official.exitCode(), official::text);
+        }
+        Properties written = new Properties();
+        written.load(new StringReader(Files.readString(directory.resolve("root/zookeeper/conf/zoo.cfg"))));
+        assertEquals(password, written.getProperty("ssl.keyStore.password"));
+        assertEquals(password, written.getProperty("ssl.trustStore.password"));
+        for (String file : List.of("root/zookeeper/conf/zoo.cfg", "conf/zoo.cfg")) {
+            assertEquals(
+                    "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file))));
         }
     }
 

@@ -21,7 +21,7 @@ class MonitoringRulesTest {
     /** Labels, lengths of time, and lists of labels. */
     private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
     /** Words of the language of Prometheus, and the one metric that it makes itself. */
-    private static final Set<String> WORDS = Set.of("sum", "max", "rate", "increase", "unless", "by", "up");
+    private static final Set<String> WORDS = Set.of("sum", "max", "rate", "increase", "unless", "or", "by", "up");
 
     private static Set<String> namesIn(Pattern place, String text) {
         Set<String> names = new TreeSet<>();
