@@ -13,17 +13,25 @@ import java.util.function.BooleanSupplier;
  */
 final class Answer<T> extends CompletableFuture<T> {
     private final BooleanSupplier delivers;
+    private final boolean read;
 
     /**
      * @param delivers whether the current thread is the one that completes this
+     * @param read whether the request is known to change nothing
      */
-    Answer(BooleanSupplier delivers) {
+    Answer(BooleanSupplier delivers, boolean read) {
         this.delivers = delivers;
+        this.read = read;
+    }
+
+    boolean isRead() {
+        return read;
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new Answer<>(delivers);
+        // A dependent stage may send a write.
+        return new Answer<>(delivers, false);
     }
 
     @Override

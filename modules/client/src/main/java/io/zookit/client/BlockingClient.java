@@ -9,14 +9,18 @@ import io.zookit.model.Id;
 import io.zookit.model.Stat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of a {@link Client} for a thread that waits for each answer. Every method throws a {@link ClientException} when the request
- * failed. Not for watchers and stages: they run on the thread that delivers the answers, and are told so.
+ * The requests of a {@link Client} as blocking calls. Each method throws a {@link ClientException} if its request fails, and an
+ * {@link IllegalStateException} if it is called on the callback thread, where it would deadlock.
  */
 public final class BlockingClient {
+    private static final int READ_RETRIES_MAX = 3;
+
     private final Client client;
 
     BlockingClient(Client client) {
@@ -33,6 +37,22 @@ public final class BlockingClient {
         return await(client.create(path, data, mode, acl, ttlMillis));
     }
 
+    /** See {@link Client#createWithParents(String, byte[], CreateMode)}. */
+    public String createWithParents(String path, byte @Nullable [] data, CreateMode mode) {
+        return await(client.createWithParents(path, data, mode));
+    }
+
+    /** See {@link Client#createWithParents(String, byte[], CreateMode, List, long)}. */
+    public String createWithParents(
+            String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
+        return await(client.createWithParents(path, data, mode, acl, ttlMillis));
+    }
+
+    /** See {@link Client#deleteRecursively}. */
+    public int deleteRecursively(String path) {
+        return await(client.deleteRecursively(path));
+    }
+
     /** Deletes a znode without children. */
     public void delete(String path, int version) {
         await(client.delete(path, version));
@@ -41,7 +61,7 @@ public final class BlockingClient {
     /** The facts about a znode, if it is there. The watcher hears of its next change, also when it comes to be. */
     public Optional<Stat> stat(String path, @Nullable Consumer<WatchEvent> watcher) {
         try {
-            return Optional.of(await(client.stat(path, watcher)));
+            return Optional.of(read(() -> client.stat(path, watcher)));
         } catch (ClientException failure) {
             if (failure.code() == ErrorCode.NO_NODE) {
                 return Optional.empty();
@@ -57,7 +77,7 @@ public final class BlockingClient {
 
     /** Data and facts. The watcher hears of the next change of either. */
     public Data get(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return await(client.get(path, watcher));
+        return read(() -> client.get(path, watcher));
     }
 
     /** The names of the children. */
@@ -67,7 +87,7 @@ public final class BlockingClient {
 
     /** The children. The watcher hears when one comes or goes. */
     public Children children(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return await(client.children(path, watcher));
+        return read(() -> client.children(path, watcher));
     }
 
     /** Replaces the data. */
@@ -77,7 +97,7 @@ public final class BlockingClient {
 
     /** Who may do what. */
     public AccessList accessList(String path) {
-        return await(client.accessList(path));
+        return read(() -> client.accessList(path));
     }
 
     /** Replaces who may do what. The version is that of the ACL. */
@@ -87,37 +107,37 @@ public final class BlockingClient {
 
     /** Returns once the connected server knows everything that was committed before. */
     public void sync(String path) {
-        await(client.sync(path));
+        read(() -> client.sync(path));
     }
 
     /** The ephemeral znodes of this session whose paths begin with a text. */
     public List<String> ephemerals(String prefix) {
-        return await(client.ephemerals(prefix));
+        return read(() -> client.ephemerals(prefix));
     }
 
     /** How many znodes stand below a path. */
     public int descendants(String path) {
-        return await(client.descendants(path));
+        return read(() -> client.descendants(path));
     }
 
     /** Who this client is to the server. */
     public List<Id> identities() {
-        return await(client.identities());
+        return read(() -> client.identities());
     }
 
     /** Sets a watch that stays until it is removed. */
     public void watch(String path, WatchMode mode, Consumer<WatchEvent> watcher) {
-        await(client.watch(path, mode, watcher));
+        read(() -> client.watch(path, mode, watcher));
     }
 
     /** Removes the watches of this client on a path. */
     public void removeWatches(String path, WatchType type) {
-        await(client.removeWatches(path, type, false));
+        read(() -> client.removeWatches(path, type, false));
     }
 
     /** Reads the data of several znodes, all as they were at one moment. */
     public DataTogether getTogether(List<String> paths) {
-        return await(client.getTogether(paths));
+        return read(() -> client.getTogether(paths));
     }
 
     /** Makes several changes in one transaction: all of them or none. */
@@ -128,5 +148,18 @@ public final class BlockingClient {
     /** Adds an identity to this client, on this connection and all later ones. */
     public void authenticate(String scheme, byte[] secret) {
         await(client.authenticate(scheme, secret));
+    }
+
+    /** A write sent after a blocking read comes from another thread and is not ordered after it, so the read can be resent. */
+    private static <T> T read(Supplier<CompletableFuture<T>> request) {
+        for (int retries = READ_RETRIES_MAX; ; retries--) {
+            try {
+                return await(request.get());
+            } catch (ClientException failure) {
+                if (!failure.isOvertaken() || retries == 0) {
+                    throw failure;
+                }
+            }
+        }
     }
 }

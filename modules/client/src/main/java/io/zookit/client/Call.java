@@ -2,6 +2,7 @@ package io.zookit.client;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.model.ZnodePath;
 import io.zookit.wire.JuteReader;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -62,6 +63,11 @@ final class Call<T> {
     /** Whether the answer of another connection would be of no use. */
     boolean forThisConnection;
 
+    /** Whether this is a read whose connection ended after a later write had been sent. Resent, it could return the effect of that write. */
+    boolean overtaken;
+    /** The client's chroot, for error messages; empty if it has none. */
+    String chroot = "";
+
     /** The number of this request on its connection. */
     int xid;
     /** When the request was put into the output buffer of that connection. */
@@ -88,7 +94,16 @@ final class Call<T> {
         return !forThisConnection && (isRead() || operation == OpCode.CLOSE_SESSION);
     }
 
+    /** Whether the request can change a znode. */
+    boolean isWrite() {
+        return !forThisConnection && !isRepeatable();
+    }
+
     private boolean isRead() {
+        return isRead(operation);
+    }
+
+    static boolean isRead(OpCode operation) {
         return switch (operation) {
             case EXISTS,
                     GET_DATA,
@@ -133,10 +148,27 @@ final class Call<T> {
 
     /** The step that tells the caller of a failure. */
     Runnable failed(ErrorCode code, boolean mayHaveHappened, String why) {
-        return failed(new ClientException(code, path, mayHaveHappened, why));
+        return failed(new ClientException(code, path, mayHaveHappened, overtaken, why));
     }
 
-    private Runnable failed(ClientException failure) {
+    /** The path in a {@code NO_NODE} error is relative to the chroot, which may itself be what is missing. */
+    private ClientException withChroot(ClientException failure) {
+        if (failure.code() != ErrorCode.NO_NODE || chroot.isEmpty()) {
+            return failure;
+        }
+        boolean creates = operation == OpCode.CREATE
+                || operation == OpCode.CREATE2
+                || operation == OpCode.CREATE_CONTAINER
+                || operation == OpCode.CREATE_TTL;
+        boolean chrootMissing = failure.path().equals(ZnodePath.ROOT) || (creates && path.lastIndexOf('/') == 0);
+        String hint = chrootMissing
+                ? " (the chroot " + chroot + " does not exist; createWithParents creates it)"
+                : " (relative to the chroot " + chroot + ", which must exist)";
+        return new ClientException(failure.code(), failure.path(), false, failure.getMessage() + hint);
+    }
+
+    private Runnable failed(ClientException cause) {
+        ClientException failure = withChroot(cause);
         return () -> {
             room.give(body.length);
             result.completeExceptionally(failure);

@@ -1,5 +1,6 @@
 package io.zookit.client;
 
+import io.zookit.model.OpCode;
 import io.zookit.wire.WireFormatException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,10 +60,11 @@ final class Calls {
     }
 
     /**
-     * The connection is gone: requests that can be asked for again wait for the next one.
+     * Handles the end of the connection. Outstanding reads wait for the next one, unless a write was sent after them: requests must take effect
+     * in the order sent, and that write may have been executed.
      *
      * @param patienceEnds when they give up
-     * @return those that cannot, in order
+     * @return the requests that fail, in order
      */
     Deque<Call<?>> lose(long patienceEnds) {
         Deque<Call<?>> lost = new ArrayDeque<>();
@@ -70,9 +72,15 @@ final class Calls {
         if (first != null) {
             first.losses++;
         }
+        boolean writeFollows = false;
         while (!unanswered.isEmpty()) {
             Call<?> call = unanswered.removeLast();
-            if (call.isRepeatable() && call.losses < LOSSES_MAX) {
+            writeFollows |= call.isWrite();
+            boolean repeats = call.isRepeatable() && call.losses < LOSSES_MAX;
+            if (repeats && writeFollows && call.operation != OpCode.CLOSE_SESSION) {
+                call.overtaken = true;
+                lost.addFirst(call);
+            } else if (repeats) {
                 call.patienceEnds = patienceEnds;
                 unsent.addFirst(call);
             } else {

@@ -22,14 +22,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with an ensemble. Safe for use by any number of threads. Each method sends a request at once and returns its answer as a
- * future, which fails with a {@link ClientException}. What hangs on a future, and every watcher, runs on one thread, in the order in
- * which the server has answered: a watcher hears of a change before any answer shows it.
+ * A session with an ensemble. Thread-safe. Each method sends a request immediately and returns a future of its response, which fails with a
+ * {@link ClientException}. Dependent stages and watchers run on one callback thread in the order of the server's responses, so a watcher is
+ * notified of a change before any response reflects it.
  *
- * <p>{@link #blocking} has the same requests for a thread that waits, and {@link #await} waits for one future.
+ * <p>{@link #blocking} offers the same requests as blocking calls, and {@link #await} waits for one future.
  *
- * <p>A lost connection is found again, to any server, with the session, its watches and its credentials. Reads are asked again by the client. A
- * write whose answer is lost fails, and {@link ClientException#mayHaveHappened} says so.
+ * <p>After a connection loss the client reconnects to any server and restores the session, its watches and its credentials. A write whose response
+ * was lost fails, and {@link ClientException#mayHaveHappened} is true. A read is resent, unless a write was sent after it: then it fails too,
+ * because it could otherwise return the effect of that later write.
  */
 public final class Client implements AutoCloseable {
     /** The version that matches every version. */
@@ -133,7 +134,9 @@ public final class Client implements AutoCloseable {
             throw new IllegalStateException("a request failed in an unknown way", failure.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClientException(ErrorCode.CONNECTION_LOSS, "", true, "Interrupted while waiting for an answer.");
+            boolean read = answer instanceof Answer<?> own && own.isRead();
+            throw new ClientException(
+                    ErrorCode.CONNECTION_LOSS, "", !read, "Interrupted while waiting for a response.");
         }
     }
 
@@ -176,6 +179,11 @@ public final class Client implements AutoCloseable {
         return session.sessionId();
     }
 
+    /** Returns the chroot of the connect string, or an empty string if it has none. */
+    public String chroot() {
+        return servers.chroot();
+    }
+
     /** Creates a znode for everyone, and answers with its path, which has a number at its end for a sequential one. */
     public CompletableFuture<String> create(String path, byte @Nullable [] data, CreateMode mode) {
         return create(path, data, mode, Acl.OPEN_UNSAFE, 0);
@@ -200,6 +208,36 @@ public final class Client implements AutoCloseable {
                 answer -> new Change.Result(servers.toClient(answer.readRequiredString()), answer.readStat()));
     }
 
+    /** Like {@link #createWithParents(String, byte[], CreateMode, List, long)} with an ACL that allows everything to everyone. */
+    public CompletableFuture<String> createWithParents(String path, byte @Nullable [] data, CreateMode mode) {
+        return createWithParents(path, data, mode, Acl.OPEN_UNSAFE, 0);
+    }
+
+    /**
+     * Creates a znode and its missing ancestors, including the chroot, and returns its path. Fails with {@link ErrorCode#NODE_EXISTS} if the znode
+     * exists. New ancestors are persistent, have no data and get the same ACL, which must therefore grant this client {@code CREATE}.
+     *
+     * <p>This takes several requests and is not atomic: ancestors remain if the znode cannot be created, and requests that the caller sends before
+     * the future completes may take effect first.
+     */
+    public CompletableFuture<String> createWithParents(
+            String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
+        byte[] ownData = data == null ? null : data.clone();
+        List<Acl> ownAcl = List.copyOf(acl);
+        return new ParentCreation(
+                        toServer(path, mode.isSequential()),
+                        () -> create(path, ownData, mode, ownAcl, ttlMillis),
+                        ancestor -> createAncestor(ancestor, ownAcl))
+                .start();
+    }
+
+    private CompletableFuture<String> createAncestor(String serverPath, List<Acl> acl) {
+        String path = servers.toClient(serverPath);
+        JuteWriter body = new JuteWriter(DATA_ROOM);
+        Requests.create(body, serverPath, new Change.Create(path, new byte[0], CreateMode.PERSISTENT, acl, 0));
+        return send(OpCode.CREATE, path, body.toByteArray(), answer -> path);
+    }
+
     private <T> CompletableFuture<T> create(OpCode operation, Change.Create created, Call.Reading<T> reading) {
         byte[] data = created.data();
         JuteWriter body = new JuteWriter(DATA_ROOM + (data == null ? 0 : data.length));
@@ -210,6 +248,23 @@ public final class Client implements AutoCloseable {
     /** Deletes a znode without children, and answers with its path. */
     public CompletableFuture<String> delete(String path, int version) {
         return send(OpCode.DELETE, path, Requests.pathAndNumber(toServer(path), version), answer -> path);
+    }
+
+    /**
+     * Deletes a znode and all its descendants, and returns how many znodes this call deleted: 0 if the znode does not exist. Holds the paths of the
+     * subtree in memory.
+     *
+     * <p>This takes several requests and is not atomic. After a failure, part of the subtree may be gone, whatever
+     * {@link ClientException#mayHaveHappened} returns, and the call can be repeated. It fails with {@link ErrorCode#NOT_EMPTY} if other clients
+     * keep creating znodes in the subtree.
+     *
+     * @throws IllegalArgumentException if the path is the root of the server's tree
+     */
+    public CompletableFuture<Integer> deleteRecursively(String path) {
+        if (toServer(path).equals(ZnodePath.ROOT)) {
+            throw new IllegalArgumentException("The root znode cannot be deleted");
+        }
+        return new SubtreeDeletion(this, path).start();
     }
 
     /** The facts about a znode; fails with {@link ErrorCode#NO_NODE} when it is not there. The watcher hears of its next change. */
@@ -395,7 +450,10 @@ public final class Client implements AutoCloseable {
     }
 
     private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Reading<T> reading) {
-        return new Call<>(operation, path, body, reading, new Answer<>(driver::isCallbackThread), room);
+        Answer<T> answer = new Answer<>(driver::isCallbackThread, Call.isRead(operation));
+        Call<T> call = new Call<>(operation, path, body, reading, answer, room);
+        call.chroot = servers.chroot();
+        return call;
     }
 
     private <T> CompletableFuture<T> send(Call<T> call) {

@@ -1,44 +1,63 @@
 package io.zookit.client;
 
 import io.zookit.model.ErrorCode;
+import java.util.concurrent.CompletionException;
 
-/** A request failed: the server refused it, or its answer never came. */
+/** A request failed: the server rejected it, or its response did not arrive. */
 public final class ClientException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final ErrorCode code;
     private final String path;
     private final boolean mayHaveHappened;
+    /** Whether this is a read that was not resent only because a later write of the session may already have been executed. */
+    private final boolean overtaken;
 
     ClientException(ErrorCode code, String path, boolean mayHaveHappened, String message) {
+        this(code, path, mayHaveHappened, false, message);
+    }
+
+    ClientException(ErrorCode code, String path, boolean mayHaveHappened, boolean overtaken, String message) {
         super(message);
         this.code = code;
         this.path = path;
         this.mayHaveHappened = mayHaveHappened;
+        this.overtaken = overtaken;
     }
 
-    /** Why. */
+    /** Returns the error code. */
     public ErrorCode code() {
         return code;
     }
 
-    /** The znode that the request was for, as the client names it; of several changes the one that was refused. Empty when it was for none. */
+    /** Returns the path of the request without the chroot; for a multi, that of the rejected change. Empty if the request has no path. */
     public String path() {
         return path;
     }
 
     /**
-     * Whether a write may have been carried out all the same, because its answer was lost. False is a promise: nothing has changed, and the
-     * write can be sent again.
+     * Returns whether a write may have been executed although it failed, because its response was lost. If this is false, the request has changed
+     * nothing and can be sent again.
      */
     public boolean mayHaveHappened() {
         return mayHaveHappened;
     }
 
-    /** The same for a thread that waits: its own stack says which request it was. */
+    boolean isOvertaken() {
+        return overtaken;
+    }
+
+    /** Returns a copy with the stack trace of the waiting thread. */
     ClientException again() {
-        ClientException copy = new ClientException(code, path, mayHaveHappened, String.valueOf(getMessage()));
+        ClientException copy =
+                new ClientException(code, path, mayHaveHappened, overtaken, String.valueOf(getMessage()));
         copy.initCause(getCause());
         return copy;
+    }
+
+    /** Returns whether the failure of a future has a given code. */
+    static boolean is(Throwable failure, ErrorCode code) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof ClientException known && known.code == code;
     }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 /**
  * The requests of a session and the answers to them, with the watches that they set and remove.
  *
- * <p>Requests that were never sent wait for the next connection, and so do reads whose answer was lost. A write whose answer was lost
- * fails with {@link ErrorCode#CONNECTION_LOSS}: only the caller can know whether to try again.
+ * <p>Requests that were never sent wait for the next connection, and so do reads whose response was lost. A write whose response was lost
+ * fails with {@link ErrorCode#CONNECTION_LOSS}, because only the caller knows whether to retry. So do the outstanding reads before it.
  */
 final class Exchange {
     private static final int SET_WATCHES_BYTES = 128 * 1024;

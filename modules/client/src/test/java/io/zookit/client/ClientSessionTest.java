@@ -52,6 +52,29 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(7, read.result.join());
     }
 
+    @Test
+    void readIsNotResentAfterALaterWriteThatMayHaveHappened() {
+        connect(0x17, 0);
+        Call<Integer> before = descendants("/app/a");
+        Call<Integer> write = setData();
+        Call<Integer> after = descendants("/app/a");
+        List<Call<Integer>> completed = new ArrayList<>();
+        for (Call<Integer> call : List.of(before, write, after)) {
+            var unused = call.result.whenComplete((value, failure) -> completed.add(call));
+            session.submit(call, 0);
+        }
+        session.disconnected("cut", 0);
+        assertEquals(List.of(before, write), completed);
+        assertEquals(ErrorCode.CONNECTION_LOSS, failureOf(before).code());
+        assertFalse(failureOf(before).mayHaveHappened());
+        assertTrue(failureOf(before).isOvertaken());
+        assertFalse(failureOf(write).isOvertaken());
+
+        connect(0x17, 100);
+        answer(4, 5, ErrorCode.OK, body -> body.writeInt(7));
+        assertEquals(7, after.result.join());
+    }
+
     /** Reason: the request is no longer among those that the end of the connection fails. */
     @Test
     void anAnswerThatCannotBeReadFailsItsRequest() {

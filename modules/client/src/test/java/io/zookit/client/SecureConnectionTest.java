@@ -128,9 +128,9 @@ class SecureConnectionTest {
     @Test
     void aPortOfTheOtherKindIsNamedAsTheLikelyCause() throws Exception {
         try (LoopbackServer server = server("127.0.0.1", answer(new byte[0]))) {
-            assertEquals(
-                    "the server has closed the connection without an answer: either its port is for TLS",
-                    failure(server.address(), Map.of()));
+            // A reset can discard the server's TLS alert.
+            String cause = failure(server.address(), Map.of());
+            assertTrue(cause.endsWith("its port is for TLS"), cause);
         }
         try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread plain = new Thread(() -> refuseAll(port), "plain server");

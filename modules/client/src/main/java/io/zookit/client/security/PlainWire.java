@@ -10,9 +10,9 @@ final class PlainWire implements Wire {
     /** What a port for TLS may say to a client without: the first byte of an alert. An answer that begins with it would have 350 MB. */
     private static final int TLS_ALERT = 21;
 
-    private static final String FOR_TLS =
-            "the server has closed the connection without an answer: either its port is for TLS"
-                    + " (zookeeper.client.secure=true), or its log says why";
+    private static final String TLS_PORT = "its port is for TLS (zookeeper.client.secure=true)";
+    private static final String NO_RESPONSE = "the server closed the connection without a response: it has no quorum, "
+            + TLS_PORT + ", or its log gives another reason";
 
     private final SocketChannel channel;
     private boolean answered;
@@ -33,8 +33,11 @@ final class PlainWire implements Wire {
         }
         int begin = into.position();
         int count = first(into);
-        if (count < 0 || (count > 0 && into.get(begin) == TLS_ALERT)) {
-            throw new EOFException(FOR_TLS);
+        if (count < 0) {
+            throw new EOFException(NO_RESPONSE);
+        }
+        if (count > 0 && into.get(begin) == TLS_ALERT) {
+            throw new EOFException("the server sent a TLS alert: " + TLS_PORT);
         }
         answered = count > 0;
         return count;
@@ -44,7 +47,7 @@ final class PlainWire implements Wire {
         try {
             return channel.read(into);
         } catch (IOException reset) {
-            throw new IOException(FOR_TLS + " (" + reset.getMessage() + ")", reset);
+            throw new IOException(NO_RESPONSE + " (" + reset.getMessage() + ")", reset);
         }
     }
 
