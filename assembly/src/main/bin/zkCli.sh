@@ -36,5 +36,10 @@ if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" !
 fi
 # With a person in front of it: lines are edited and completed, and much is deleted only after a question.
 ! { [ -t 0 ] && [ -t 1 ]; } || user_flags+=("-Dzookit.prompt=true")
+# Control characters in data are escaped only for a terminal.
+if [ -t 1 ]; then user_flags+=("-Dzookit.screen=true"); else user_flags+=("-Dzookit.screen=false"); fi
+if [ -t 2 ]; then user_flags+=("-Dzookit.terminal=true"); else user_flags+=("-Dzookit.terminal=false"); fi
+# JLine calls native code for the terminal.
+[ "$JAVA_FEATURE_VERSION" -lt 22 ] || user_flags+=("--enable-native-access=ALL-UNNAMED")
 exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR \
   "${user_flags[@]}" -cp "${classpath#:}" org.apache.zookeeper.ZooKeeperMain "$@"

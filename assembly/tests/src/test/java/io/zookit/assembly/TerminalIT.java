@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,10 @@ class TerminalIT {
             terminal.type("cd /term\t\n");
             typeUntil(terminal, "pwd\n", "/terminal");
             typeUntil(terminal, "stat n7\t\n", "numChildren = 0");
+
+            byte[] title = "\u001b]0;title\u0007".getBytes(StandardCharsets.UTF_8);
+            client.zk().create("/terminal/two words", title, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            typeUntil(terminal, "get tw\t\n", "\\u001b]0;title\\u0007");
 
             terminal.type("deleteall /terminal\n");
             typeUntil(terminal, "n\n", "Nothing was changed.");

@@ -6,30 +6,32 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words after a command's name, sorted. Options may stand anywhere.
+ * The words after a command's name, sorted into options and operands. Options may appear anywhere before {@code --}.
  *
  * @param operands the words that are no options
  */
 record Arguments(List<String> operands, Set<String> flags, Map<String, String> values) {
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+    /** Every word after this one is an operand. */
+    static final String END_OF_OPTIONS = "--";
 
-    /** The words of a line; a quoted part is one word. */
+    /**
+     * Returns the words of a line.
+     *
+     * @throws CommandException if the quoting is invalid
+     */
     static List<String> split(String line) {
-        List<String> words = new ArrayList<>();
-        Matcher matcher = WORD.matcher(line);
-        while (matcher.find()) {
-            for (int group = 1; group <= matcher.groupCount(); group++) {
-                if (matcher.group(group) != null) {
-                    words.add(matcher.group(group));
-                }
+        List<String> texts = new ArrayList<>();
+        for (LineSyntax.Word word : LineSyntax.words(line)) {
+            if (!word.problem().isEmpty()) {
+                throw CommandException.failed(word.problem() + " in the word at column " + (word.start() + 1)
+                        + ". Inside double quotes, write a double quote as \\\".");
             }
+            texts.add(word.text());
         }
-        return words;
+        return texts;
     }
 
     /** Sorts the words after the name of a command. */
@@ -39,6 +41,10 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
+            if (word.equals(END_OF_OPTIONS)) {
+                operands.addAll(words.subList(i + 1, words.size()));
+                break;
+            }
             String option = word.startsWith("-") ? word.substring(1) : "";
             if (command.flags().contains(option)) {
                 flags.add(option);
@@ -79,6 +85,23 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
             others.set(0, path);
         }
         return new Arguments(others, flags, values);
+    }
+
+    /**
+     * Rejects further operands. They usually belong to a value with spaces, of which the command would otherwise use only the start.
+     *
+     * @throws CommandException if there are more than {@code count}
+     */
+    void requireAtMost(int count) {
+        if (operands.size() > count) {
+            throw CommandException.failed("Unexpected argument: " + operands.get(count)
+                    + "\nNothing was changed. Put quotes around a value that contains spaces.");
+        }
+    }
+
+    /** Returns whether an operand is present and is a whole number. */
+    boolean isNumber(int operand) {
+        return operand < operands.size() && operands.get(operand).matches("-?[0-9]{1,9}");
     }
 
     String path() {

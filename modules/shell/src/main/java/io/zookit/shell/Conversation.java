@@ -1,7 +1,6 @@
 package io.zookit.shell;
 
 import java.io.IOException;
-import java.util.List;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -29,6 +28,7 @@ final class Conversation {
         LineReaderBuilder builder = LineReaderBuilder.builder()
                 .appName("zkCli")
                 .terminal(terminal)
+                .parser(new CompletionParser())
                 .completer(new WordCompleter(shell))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .variable(LineReader.HISTORY_IGNORE, NEVER_KEPT);
@@ -58,10 +58,8 @@ final class Conversation {
         while (!shell.isFinished()) {
             try {
                 String line = reader.readLine(prompt());
-                List<String> words = Arguments.split(line);
-                if (!words.isEmpty()) {
-                    shell.remember(line);
-                    int code = execute(words);
+                if (!line.isBlank()) {
+                    int code = execute(line);
                     exitCode = shell.isFinished() ? exitCode : code;
                 }
             } catch (UserInterruptException interrupted) {
@@ -74,11 +72,11 @@ final class Conversation {
     }
 
     /** A command that is interrupted ends, and not the command line. */
-    private int execute(List<String> words) {
+    private int execute(String line) {
         Thread current = Thread.currentThread();
         SignalHandler before = terminal.handle(Signal.INT, signal -> current.interrupt());
         try {
-            return shell.execute(words);
+            return shell.executeLine(line);
         } finally {
             terminal.handle(Signal.INT, before);
             // It may have come too late for the command.
@@ -99,7 +97,7 @@ final class Conversation {
         if (reader instanceof LineReaderImpl line && reader.isReading()) {
             line.setPrompt(prompt());
         }
-        reader.printAbove(text);
+        reader.printAbove(TerminalOutput.escape(text));
     }
 
     private String prompt() {
@@ -115,7 +113,7 @@ final class Conversation {
         return new AttributedStringBuilder()
                 .append(prompt.before())
                 .styled(style, prompt.state())
-                .append(prompt.after())
+                .append(TerminalOutput.escape(prompt.after()))
                 .toAnsi(terminal);
     }
 }

@@ -1,7 +1,6 @@
 package io.zookit.shell;
 
 import io.zookit.model.Stat;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,11 +29,10 @@ final class FindCommand extends MoreCommand {
 
     @Override
     void run(Shell shell) {
-        Pattern wanted = name == null ? null : pattern(name);
         Walk walk = Walk.over(shell.client(), shell.path(path.isEmpty() ? shell.place() : path), false);
         while (walk.hasNext()) {
             Walk.Node node = walk.next();
-            boolean named = wanted == null || wanted.matcher(node.name()).matches();
+            boolean named = name == null || matches(name, node.name());
             if (named && hasFacts(node.stat())) {
                 shell.out().println(json ? Json.text(node.path()) : node.path());
             }
@@ -49,17 +47,31 @@ final class FindCommand extends MoreCommand {
         return (!ephemeral || Texts.isEphemeral(stat)) && stat.dataLength() > larger;
     }
 
-    /** A text in which only two signs are not themselves. */
-    static Pattern pattern(String text) {
-        StringBuilder pattern = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            switch (letter) {
-                case '*' -> pattern.append(".*");
-                case '?' -> pattern.append('.');
-                default -> pattern.append(Pattern.quote(String.valueOf(letter)));
+    /** Matches a name against a pattern with {@code *} and {@code ?}. It backtracks only to the last star, so the time is at most the product of the lengths. */
+    static boolean matches(String pattern, String name) {
+        int[] wanted = pattern.codePoints().toArray();
+        int[] text = name.codePoints().toArray();
+        int inPattern = 0;
+        int inText = 0;
+        int star = -1;
+        int starEnd = 0;
+        while (inText < text.length) {
+            if (inPattern < wanted.length && wanted[inPattern] == '*') {
+                star = inPattern++;
+                starEnd = inText;
+            } else if (inPattern < wanted.length && (wanted[inPattern] == '?' || wanted[inPattern] == text[inText])) {
+                inPattern++;
+                inText++;
+            } else if (star >= 0) {
+                inPattern = star + 1;
+                inText = ++starEnd;
+            } else {
+                return false;
             }
         }
-        return Pattern.compile(pattern.toString(), Pattern.DOTALL);
+        while (inPattern < wanted.length && wanted[inPattern] == '*') {
+            inPattern++;
+        }
+        return inPattern == wanted.length;
     }
 }

@@ -35,9 +35,10 @@ final class GrepCommand extends MoreCommand {
         while (walk.hasNext()) {
             Walk.Node node = walk.next();
             String text = node.data() == null ? null : Json.readable(node.data());
-            if (text != null && wanted.matcher(text).find()) {
+            BoundedPattern search = new BoundedPattern(wanted, BoundedPattern.READS_MAX, node.path());
+            if (text != null && search.isFoundIn(text)) {
                 found = true;
-                print(shell, node.path(), text, wanted);
+                print(shell, node.path(), text, search);
             }
             unreadable(shell, node);
         }
@@ -55,12 +56,12 @@ final class GrepCommand extends MoreCommand {
         }
     }
 
-    private void print(Shell shell, String where, String text, Pattern wanted) {
+    private void print(Shell shell, String where, String text, BoundedPattern search) {
         if (pathsOnly) {
             shell.out().println(json ? Json.text(where) : where);
             return;
         }
-        text.lines().filter(line -> wanted.matcher(line).find()).forEach(line -> {
+        text.lines().filter(search::isFoundIn).forEach(line -> {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("path", where);
             fields.put("line", line);

@@ -28,6 +28,27 @@ public final class Main {
     /** Set by the script where standard input is a terminal. */
     private static final String PROMPT_PROPERTY = "zookit.prompt";
 
+    /** Set by the script: whether standard output is a terminal. */
+    private static final String OUTPUT_TERMINAL_PROPERTY = "zookit.screen";
+
+    /** Set by the script: whether standard error is a terminal. */
+    private static final String ERROR_TERMINAL_PROPERTY = "zookit.terminal";
+
+    private static final String HELP = """
+            Usage: zkCli.sh [options] [command [arguments]]
+
+            Runs one command, or reads commands from standard input. "zkCli.sh help" lists the commands.
+
+              -server HOST:PORT[,HOST:PORT]...[/CHROOT]   the servers (default localhost:2181)
+              -timeout MILLISECONDS                       the session timeout (default 30000)
+              -r                                          accept a read-only server
+              -client-configuration FILE                  a properties file with TLS and SASL settings
+              -waitforconnection                          ignored: commands always wait for the connection
+              -h, --help                                  print this help
+
+            CLIENT_JVMFLAGS passes options to Java. Exit codes: 0 success, 1 failure, 127 unknown command.
+            """;
+
     /** By which charset Java has read the arguments. */
     private static final String ARGUMENTS_PROPERTY = "sun.jnu.encoding";
 
@@ -44,7 +65,23 @@ public final class Main {
         boolean plain = Charset.defaultCharset().equals(StandardCharsets.US_ASCII);
         PrintStream out = plain ? new PrintStream(System.out, true, StandardCharsets.UTF_8) : System.out;
         PrintStream err = plain ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
-        System.exit(run(List.of(args), properties(), settings, new BufferedInputStream(System.in), out, err));
+        System.exit(run(
+                List.of(args),
+                properties(),
+                settings,
+                new BufferedInputStream(System.in),
+                isTerminal(OUTPUT_TERMINAL_PROPERTY) ? TerminalOutput.escaping(out) : out,
+                isTerminal(ERROR_TERMINAL_PROPERTY) ? TerminalOutput.escaping(err) : err));
+    }
+
+    /** Without the script, a console implies a terminal, except on Java 22 to 24, which also provide one for redirected streams. */
+    @SuppressWarnings("SystemConsoleNull")
+    private static boolean isTerminal(String property) {
+        if (System.getProperty(property) != null) {
+            return Boolean.getBoolean(property);
+        }
+        int java = Runtime.version().feature();
+        return (java < 22 || java > 24) && System.console() != null;
     }
 
     private static Map<String, String> properties() {
@@ -89,6 +126,11 @@ public final class Main {
             return wrong.exitCode();
         }
         List<String> command = List.copyOf(words);
+        if (!command.isEmpty() && isHelp(command.get(0))) {
+            out.print(HELP);
+            out.flush();
+            return EXIT_DONE;
+        }
         try (Shell shell = new Shell(options, settings, in, out, err)) {
             boolean pure = isPure(command);
             shell.printEvents(!pure);
@@ -114,9 +156,11 @@ public final class Main {
 
     /** Whether nothing but the answer belongs on standard output: where ZooKeeper's command line does not know the command or its options. */
     private static boolean isPure(List<String> command) {
+        int end = command.indexOf(Arguments.END_OF_OPTIONS);
+        List<String> options = end < 0 ? command : command.subList(0, end);
         return !command.isEmpty()
-                && (command.contains("--json")
-                        || command.contains("-o")
+                && (options.contains("--json")
+                        || options.contains("-o")
                         || Shell.MORE.contains(command.get(0))
                         || SessionCommands.OWN.contains(command.get(0)));
     }
@@ -161,10 +205,8 @@ public final class Main {
             if (line == null) {
                 return exitCode;
             }
-            List<String> words = Arguments.split(line);
-            if (!words.isEmpty()) {
-                shell.remember(line);
-                int code = shell.execute(words);
+            if (!line.isBlank()) {
+                int code = shell.executeLine(line);
                 exitCode = shell.isFinished() ? exitCode : code;
             }
         }
@@ -190,8 +232,11 @@ public final class Main {
     /** Takes the options before the command out of the words. */
     private static ClientOptions options(Deque<String> words, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
-        while (!words.isEmpty() && words.peek().startsWith("-")) {
+        while (!words.isEmpty() && words.peek().startsWith("-") && !isHelp(words.peek())) {
             String option = words.pop();
+            if (option.equals(Arguments.END_OF_OPTIONS)) {
+                break;
+            }
             options = switch (option) {
                 case "-server" -> options.withServers(value(option, words));
                 case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(value(option, words))));
@@ -207,6 +252,10 @@ public final class Main {
             };
         }
         return options;
+    }
+
+    private static boolean isHelp(String word) {
+        return word.equals("--help") || word.equals("-h");
     }
 
     private static String value(String option, Deque<String> words) {

@@ -2,6 +2,7 @@ package io.zookit.shell;
 
 import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.ParameterException;
 
 /** The commands that ZooKeeper's command line does not have. Their options are picocli's; it is loaded only when one of them is used. */
@@ -26,15 +27,16 @@ final class MoreCommands {
     /** Carries out one of {@link Shell#MORE}. */
     static void run(Shell shell, String name, List<String> words) {
         MoreCommand command = make(name);
-        CommandLine line = new CommandLine(command);
+        // An argument that starts with @ is a pattern or a name, not a file of arguments.
+        CommandLine line = new CommandLine(command).setExpandAtFiles(false);
         try {
             line.parseArgs(words.toArray(new String[0]));
         } catch (ParameterException wrong) {
-            throw CommandException.failed(
-                    wrong.getMessage() + "\n" + line.getUsageMessage().strip());
+            throw CommandException.failed(wrong.getMessage() + "\n"
+                    + line.getUsageMessage(Help.Ansi.OFF).strip());
         }
         if (line.isUsageHelpRequested()) {
-            shell.out().print(line.getUsageMessage());
+            shell.out().print(line.getUsageMessage(Help.Ansi.OFF));
         } else {
             command.run(shell);
         }

@@ -72,6 +72,7 @@ final class SessionCommands {
         shell.err()
                 .println("\t--json with ls, get, stat, getAcl and all of these; get -o FILE, set and create -i FILE for"
                         + " data as it is");
+        shell.err().println("\tcreate -p creates missing parents; -- ends the options of any command");
     }
 
     private static void change(Shell shell, Arguments arguments) {

@@ -5,6 +5,7 @@ import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
 import io.zookit.client.WatchEvent;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,6 +27,22 @@ final class Shell implements AutoCloseable {
 
     /** Commands that look at where the command line stands when no path is given. */
     private static final List<String> LOOKING = List.of("ls", "get", "stat", "getAcl");
+
+    /** The commands that may have changed znodes when they are interrupted. */
+    private static final Set<String> WRITING = Set.of(
+            "create",
+            "set",
+            "delete",
+            "deleteall",
+            "setAcl",
+            "reconfig",
+            "setquota",
+            "delquota",
+            "cp",
+            "mirror",
+            "edit");
+
+    static final String INTERRUPTED = "Interrupted.";
 
     /** Ends each question; y alone is a yes. */
     static final String GO_ON = " Go on? [y/N] ";
@@ -46,6 +64,7 @@ final class Shell implements AutoCloseable {
 
     private volatile SessionState state = SessionState.CONNECTING;
     private volatile boolean printsEvents = true;
+    private volatile boolean closing;
     private volatile Consumer<String> notices;
     private volatile Consumer<String> warnings;
     private @Nullable Predicate<String> confirmation;
@@ -76,14 +95,20 @@ final class Shell implements AutoCloseable {
         commands.put(command.name(), command);
     }
 
-    /**
-     * Carries out one line.
-     *
-     * @return the exit code that the line would have as a command of its own
-     */
+    /** Adds a line that is not blank to the history, executes it and returns its exit code. */
+    int executeLine(String line) {
+        history.add(line);
+        return exitCodeOf(() -> run(Arguments.split(line)));
+    }
+
+    /** Executes a command and returns its exit code. */
     int execute(List<String> words) {
+        return exitCodeOf(() -> run(words));
+    }
+
+    private int exitCodeOf(Runnable command) {
         try {
-            run(words);
+            command.run();
             return Main.EXIT_DONE;
         } catch (CommandException failure) {
             if (!String.valueOf(failure.getMessage()).isEmpty()) {
@@ -107,12 +132,34 @@ final class Shell implements AutoCloseable {
                 throw new CommandException("Command not found: Command not found " + name, Main.EXIT_UNKNOWN_COMMAND);
             }
         } catch (ClientException failure) {
-            throw CommandException.failed(Words.of(failure));
+            throw CommandException.failed(describe(name, failure));
         } catch (IllegalArgumentException wrong) {
             // What the client does not take is no reason to end the command line, and the session with it.
             throw CommandException.failed(String.valueOf(wrong.getMessage()));
         } finally {
             out.flush();
+        }
+    }
+
+    private String describe(String command, ClientException failure) {
+        if (failure.code() == ErrorCode.CONNECTION_LOSS
+                && Thread.currentThread().isInterrupted()) {
+            return INTERRUPTED + (WRITING.contains(command) ? "\n" + Words.MAY_HAVE_HAPPENED : "");
+        }
+        return Words.of(failure) + (failure.code() == ErrorCode.NO_NODE ? missingChroot() : "");
+    }
+
+    private String missingChroot() {
+        Client current = client;
+        if (current == null || current.chroot().isEmpty()) {
+            return "";
+        }
+        try {
+            return current.blocking().stat(ZnodePath.ROOT, null).isPresent()
+                    ? ""
+                    : "\nThe chroot " + current.chroot() + " does not exist. To create it, run: create -p /";
+        } catch (ClientException unknown) {
+            return "\nThe path is relative to the chroot " + current.chroot() + ".";
         }
     }
 
@@ -203,6 +250,10 @@ final class Shell implements AutoCloseable {
 
     private void changed(SessionState next) {
         state = next;
+        if (closing && next == SessionState.CLOSED) {
+            // Scripts read the result of their last command from the last line.
+            return;
+        }
         printEvent(
                 switch (next) {
                     case CONNECTING -> "Disconnected";
@@ -311,11 +362,6 @@ final class Shell implements AutoCloseable {
         return commands;
     }
 
-    /** Remembers a line as it was typed. */
-    void remember(String line) {
-        history.add(line);
-    }
-
     List<String> history() {
         return history;
     }
@@ -350,6 +396,7 @@ final class Shell implements AutoCloseable {
 
     @Override
     public void close() {
+        closing = true;
         disconnect();
     }
 }

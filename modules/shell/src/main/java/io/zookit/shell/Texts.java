@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** How stats and ACLs are written, as scripts read them from ZooKeeper's command line. */
 final class Texts {
@@ -20,6 +21,9 @@ final class Texts {
     private static final int[] PERMISSION_BITS = {
         Permissions.CREATE, Permissions.DELETE, Permissions.READ, Permissions.WRITE, Permissions.ADMIN
     };
+
+    /** Spaces are included so that a list with a space after a comma is rejected, not taken for one subject. */
+    private static final Pattern SCHEME = Pattern.compile("\\s*[\\w.-]+:");
 
     private static final long TTL_MARK = 0xff;
     private static final int TTL_SHIFT = 56;
@@ -90,12 +94,31 @@ final class Texts {
     /** Entries {@code scheme:id:letters}, with commas between them. */
     static List<Acl> accessList(String text) {
         List<Acl> entries = new ArrayList<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : splitEntries(text)) {
             if (part.indexOf(':') == part.lastIndexOf(':')) {
                 throw CommandException.failed(part + " does not have the form scheme:id:perm\nAcl is not valid : null");
             }
             entries.add(entry(part));
         }
+        return entries;
+    }
+
+    /** The id of an x509 entry is a distinguished name: a comma in it ends the entry only if {@code scheme:} follows and it is not escaped. */
+    private static List<String> splitEntries(String text) {
+        List<String> entries = new ArrayList<>();
+        int start = 0;
+        for (int comma = text.indexOf(','); comma >= 0; comma = text.indexOf(',', comma + 1)) {
+            boolean inSubject = text.startsWith("x509:", start)
+                    && (text.charAt(comma - 1) == '\\'
+                            || !SCHEME.matcher(text)
+                                    .region(comma + 1, text.length())
+                                    .lookingAt());
+            if (!inSubject) {
+                entries.add(text.substring(start, comma));
+                start = comma + 1;
+            }
+        }
+        entries.add(text.substring(start));
         return entries;
     }
 

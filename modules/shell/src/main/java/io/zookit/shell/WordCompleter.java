@@ -1,6 +1,5 @@
 package io.zookit.shell;
 
-import io.zookit.model.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -37,8 +36,8 @@ final class WordCompleter implements Completer {
         } else {
             // What is below may be meant, too: no space follows.
             paths(word)
-                    .forEach(path ->
-                            candidates.add(new Candidate(path, ZnodePath.name(path), null, null, null, null, false)));
+                    .forEach(path -> candidates.add(new Candidate(
+                            path, path.substring(path.lastIndexOf('/') + 1), null, null, null, null, false)));
         }
     }
 
@@ -65,22 +64,29 @@ final class WordCompleter implements Completer {
                         .toList();
     }
 
+    /** Returns a bounded, sorted selection of the names with a prefix. It includes the last one, so that its common prefix is that of all. */
+    static List<String> offered(List<String> names, String prefix) {
+        List<String> matching = new ArrayList<>(
+                names.stream().filter(name -> name.startsWith(prefix)).sorted().toList());
+        if (matching.size() > SHOWN_MAX) {
+            matching.subList(SHOWN_MAX - 1, matching.size() - 1).clear();
+        }
+        return matching;
+    }
+
     /** Paths that begin with a word, in the way in which it begins. */
     private List<String> paths(String word) {
         int slash = word.lastIndexOf('/');
         String typed = word.substring(0, slash + 1);
         String beginning = word.substring(slash + 1);
         try {
-            return shell
-                    .client()
+            List<String> names = shell.client()
                     .children(Shell.resolve(shell.place(), typed), null)
                     .get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-                    .names()
-                    .stream()
-                    .filter(name -> name.startsWith(beginning))
-                    .sorted()
-                    .limit(SHOWN_MAX)
-                    .map(name -> typed + name)
+                    .names();
+            // A relative path that starts with a dash would be read as an option.
+            return offered(names, beginning).stream()
+                    .map(name -> (typed.isEmpty() && name.startsWith("-") ? "./" : typed) + name)
                     .toList();
         } catch (ExecutionException | TimeoutException | CommandException unknown) {
             // There is nothing to offer; the command itself will say why.

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What is said about a request that failed: the words that scripts know from ZooKeeper's command line. */
 final class Words {
+    static final String MAY_HAVE_HAPPENED = "The change may have been made all the same.";
+
     private Words() {}
 
     static String of(ClientException failure) {
@@ -32,9 +34,7 @@ final class Words {
                         "KeeperErrorCode = " + name(failure.code())
                                 + (failure.path().isEmpty() ? "" : " for " + failure.path());
                 };
-        return words
-                + reason(failure)
-                + (failure.mayHaveHappened() ? "\nThe change may have been made all the same." : "");
+        return words + reason(failure) + (failure.mayHaveHappened() ? "\n" + MAY_HAVE_HAPPENED : "");
     }
 
     /** Without a connection there is no log to look at but the server's. */

@@ -35,7 +35,7 @@ final class WriteCommands {
                 new Command(
                         "create",
                         "[-s] [-e] [-c] [-t ttl] path [data] [acl]",
-                        Set.of("s", "e", "c"),
+                        Set.of("s", "e", "c", "p"),
                         Set.of("t", INPUT),
                         1,
                         WriteCommands::create),
@@ -66,6 +66,7 @@ final class WriteCommands {
     }
 
     private static void create(Shell shell, Arguments arguments) {
+        arguments.requireAtMost(arguments.value(INPUT) == null ? 3 : 2);
         List<String> operands = new ArrayList<>(arguments.operands());
         CreateMode mode = mode(arguments);
         byte[] data = input(shell, arguments);
@@ -78,7 +79,9 @@ final class WriteCommands {
                     "ttl must be positive and cannot be larger than: " + EphemeralOwner.TTL_MILLIS_MAX);
         }
         List<Acl> acl = operands.size() > 1 ? Texts.accessList(operands.get(1)) : Acl.OPEN_UNSAFE;
-        String path = Client.await(shell.client().create(arguments.path(), data, mode, acl, ttlMillis));
+        String path = arguments.has("p")
+                ? shell.client().blocking().createWithParents(arguments.path(), data, mode, acl, ttlMillis)
+                : shell.client().blocking().create(arguments.path(), data, mode, acl, ttlMillis);
         shell.err().println("Created " + path);
     }
 
@@ -112,6 +115,16 @@ final class WriteCommands {
     }
 
     private static void set(Shell shell, Arguments arguments) {
+        int version = version(arguments);
+        if (arguments.value(INPUT) != null) {
+            arguments.requireAtMost(1);
+        } else if (arguments.isNumber(2) && arguments.value("v") == null) {
+            // The syntax of ZooKeeper 3.4: set path data version.
+            arguments.requireAtMost(3);
+            version = Integer.parseInt(arguments.operands().get(2));
+        } else {
+            arguments.requireAtMost(2);
+        }
         byte[] data = input(shell, arguments);
         if (data == null) {
             if (arguments.operands().size() < 2) {
@@ -119,7 +132,7 @@ final class WriteCommands {
             }
             data = data(arguments.operands().get(1), arguments.has("b"));
         }
-        Stat stat = Client.await(shell.client().set(arguments.path(), data, version(arguments)));
+        Stat stat = Client.await(shell.client().set(arguments.path(), data, version));
         if (arguments.has("s")) {
             Texts.print(stat, shell.out());
         }
@@ -134,6 +147,7 @@ final class WriteCommands {
     }
 
     private static void delete(Shell shell, Arguments arguments) {
+        arguments.requireAtMost(arguments.isNumber(1) ? 2 : 1);
         if (arguments.operands().size() > 1) {
             // ZooKeeper's command line does not look at that version either.
             shell.err()
@@ -144,6 +158,7 @@ final class WriteCommands {
     }
 
     private static void deleteAll(Shell shell, Arguments arguments) {
+        arguments.requireAtMost(1);
         int atOnce = Math.max(1, arguments.number("b", DELETES_AT_ONCE));
         Deque<String> childrenFirst = new ArrayDeque<>();
         Walk walk = Walk.over(shell.client(), arguments.path(), false);
@@ -178,6 +193,7 @@ final class WriteCommands {
     }
 
     private static void setAccessList(Shell shell, Arguments arguments) {
+        arguments.requireAtMost(2);
         List<Acl> acl = Texts.accessList(arguments.operands().get(1));
         if (!arguments.has("R")) {
             setAccessList(shell, arguments, arguments.path(), acl);

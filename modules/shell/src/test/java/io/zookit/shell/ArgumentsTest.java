@@ -31,6 +31,13 @@ class ArgumentsTest {
     }
 
     @Test
+    void twoDashesEndTheOptions() {
+        Arguments arguments = Arguments.of(SET, List.of("-v", "3", "--", "/a", "-s", "--"));
+        assertEquals(List.of("/a", "-s", "--"), arguments.operands());
+        assertEquals(Set.of(), arguments.flags());
+    }
+
+    @Test
     void whatIsMissingOrUnknownIsNamed() {
         assertFailure("Unrecognized option: -x", "-x", "/a", "b");
         assertFailure("Missing argument for option: v", "/a", "b", "-v");

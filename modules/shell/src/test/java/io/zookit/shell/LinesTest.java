@@ -9,6 +9,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +73,81 @@ class LinesTest {
                         "localhost:port: port is no port"),
                 lines(err));
         assertTrue(lines(out).contains("[/here]"), out.toString(StandardCharsets.UTF_8));
+    }
+
+    private List<String> results() {
+        return lines(out).stream()
+                .dropWhile(line -> !line.startsWith("WatchedEvent"))
+                .skip(1)
+                .filter(line -> !line.startsWith("Welcome"))
+                .toList();
+    }
+
+    @Test
+    void valuesAreStoredWholeAndTheLastLineIsTheLastResult() throws IOException {
+        run("create /a", "set /a -- 100", "get /a", "set /a -- -s", "get /a", "set /a \"{\\\"k\\\": 1}\"", "get /a");
+        assertEquals(List.of("100", "-s", "{\"k\": 1}"), results());
+    }
+
+    @Test
+    void ambiguousLinesChangeNothing() throws IOException {
+        run("create /a old");
+        for (String line : List.of(
+                "set /a two words",
+                "set /a port 8080",
+                "set /a \"open quote",
+                "set /a \"{\"k\": 1}\"",
+                "set /a 'it's'",
+                "delete /a b",
+                "deleteall /a b",
+                "setAcl /a world:anyone:r ip:127.0.0.1:w",
+                "create /a/b x world:anyone:r more")) {
+            assertEquals(Main.EXIT_FAILED, run(line), line);
+        }
+        out.reset();
+        assertEquals(0, run("get /a", "ls /a", "set /a new 0", "get /a"));
+        assertEquals(List.of("old", "[]", "new"), results());
+    }
+
+    @Test
+    void missingChrootIsNamedAndCreatedWithParents() throws IOException {
+        assertEquals(
+                0,
+                run("connect " + server.connectString() + "/x/y", "ls /a", "create -p /a/b 1", "get /a/c", "get /a/b"));
+        assertEquals(
+                List.of(
+                        "Node does not exist: /a",
+                        "The chroot /x/y does not exist. To create it, run: create -p /",
+                        "Created /a/b",
+                        "Node does not exist: /a/c"),
+                lines(err));
+    }
+
+    @Test
+    void helpOptionPrintsTheUsageWithoutConnecting() throws IOException {
+        List<String> words = List.of("-server", server.connectString(), "--help");
+        assertEquals(
+                0, Main.run(words, Map.of(), NO_TERMINAL, InputStream.nullInputStream(), printer(out), printer(err)));
+        assertTrue(lines(out).get(0).startsWith("Usage: "), lines(out).get(0));
+    }
+
+    @Test
+    void onlyAnInterruptedWriteWarnsOfAChange() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Shell shell = new Shell(
+                        ClientOptions.of("any"),
+                        NO_TERMINAL,
+                        InputStream.nullInputStream(),
+                        printer(out),
+                        printer(err))) {
+            shell.connect("127.0.0.1:" + silent.getLocalPort());
+            for (String line : List.of("ls /", "tree /", "set /a x")) {
+                Thread.currentThread().interrupt();
+                assertEquals(Main.EXIT_FAILED, shell.executeLine(line));
+                assertTrue(Thread.interrupted());
+            }
+        }
+        assertEquals(List.of("Interrupted.", "Interrupted.", "Interrupted.", Words.MAY_HAVE_HAPPENED), lines(err));
     }
 
     /** Reason: the data would be stored without them. */

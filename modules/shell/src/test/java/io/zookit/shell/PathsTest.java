@@ -34,8 +34,11 @@ class PathsTest {
 
     @Test
     void onlyTwoSignsOfAPatternStandForOthers() {
-        assertTrue(FindCommand.pattern("a*.?").matcher("abc.d").matches());
-        assertTrue(!FindCommand.pattern("a.c").matcher("abc").matches());
+        assertTrue(FindCommand.matches("a*.?", "abc.d"));
+        assertTrue(!FindCommand.matches("a.c", "abc"));
+        assertTrue(FindCommand.matches("*ab**", "aab"));
+        assertTrue(!FindCommand.matches("*a?", "aba"));
+        assertTrue(!FindCommand.matches("*a".repeat(30) + "*b", "a".repeat(2000)));
     }
 
     @Test

@@ -34,6 +34,7 @@ class UnservedTest {
                 shell.connect(options.servers());
                 String text = warning.get();
                 assertTrue(text.contains("its port is for TLS (zookeeper.client.secure=true)"), text);
+                assertTrue(text.contains("it has no quorum"), text);
                 assertTrue(text.endsWith("\nThe client goes on trying."), text);
                 assertTrue(!shell.state().isFinal(), shell.state().name());
             }

@@ -1,0 +1,119 @@
+package io.zookit.shell;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Splits a line into words and quotes words for a line.
+ *
+ * <p>As in Apache ZooKeeper's command line, quotes are special only at the start of a word and backslashes are literal, so {@code {"a":1}} and
+ * {@code "C:\dir\"} need no escaping. There are two additions. In a double-quoted word that contains {@code \"}, that sequence and {@code \\} are
+ * escapes. And a quoted path may continue after its closing quote with a slash, which is what typing on after a completion produces.
+ */
+final class LineSyntax {
+    /**
+     * One word of a line.
+     *
+     * @param text without quotes and escapes
+     * @param start the index of its first character in the line
+     * @param end the index after its last character
+     * @param problem why the quoting is invalid; empty if it is valid
+     */
+    record Word(String text, int start, int end, String problem) {}
+
+    private static final String WHITESPACE = " \t\n\u000b\f\r";
+
+    private LineSyntax() {}
+
+    /** Returns the words of a line that may be incomplete. */
+    static List<Word> words(String line) {
+        List<Word> words = new ArrayList<>();
+        int at = 0;
+        while (at < line.length()) {
+            if (isWhitespace(line.charAt(at))) {
+                at++;
+            } else {
+                Word word = isQuote(line.charAt(at)) ? quoted(line, at) : plain(line, at);
+                words.add(word);
+                at = word.end();
+            }
+        }
+        return words;
+    }
+
+    /** Returns a form of a text that {@link #words} reads as one word. */
+    static String quote(String text) {
+        if (!text.isEmpty() && !isQuote(text.charAt(0)) && text.chars().noneMatch(LineSyntax::isWhitespace)) {
+            return text;
+        }
+        if (text.indexOf('"') >= 0) {
+            return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        }
+        return text.endsWith("\\") && text.indexOf('\'') < 0 ? '\'' + text + '\'' : '"' + text + '"';
+    }
+
+    private static Word plain(String line, int start) {
+        int end = wordEnd(line, start);
+        return new Word(line.substring(start, end), start, end, "");
+    }
+
+    private static Word quoted(String line, int start) {
+        int close = line.indexOf(line.charAt(start), start + 1);
+        if (close < 0) {
+            return new Word(line.substring(start + 1), start, line.length(), "Missing closing quote");
+        }
+        if (line.charAt(start) == '"' && isEscaped(line, close)) {
+            Word escaped = withEscapes(line, start);
+            // A word that only ends with a backslash stays literal.
+            if (escaped.problem().isEmpty() || wordEnd(line, close) > close + 1) {
+                return escaped;
+            }
+        }
+        return closed(line, start, close, line.substring(start + 1, close));
+    }
+
+    private static Word withEscapes(String line, int start) {
+        StringBuilder text = new StringBuilder();
+        for (int at = start + 1; at < line.length(); at++) {
+            if (line.charAt(at) == '"') {
+                return closed(line, start, at, text.toString());
+            }
+            if (line.startsWith("\\\"", at) || line.startsWith("\\\\", at)) {
+                at++;
+            }
+            text.append(line.charAt(at));
+        }
+        return new Word(text.toString(), start, line.length(), "Missing closing quote");
+    }
+
+    private static Word closed(String line, int start, int close, String text) {
+        int end = wordEnd(line, close);
+        String rest = line.substring(close + 1, end);
+        boolean valid = rest.isEmpty() || (rest.startsWith("/") && rest.chars().noneMatch(LineSyntax::isQuote));
+        return new Word(text + rest, start, end, valid ? "" : "Text after the closing quote");
+    }
+
+    private static boolean isEscaped(String line, int index) {
+        int backslashes = 0;
+        while (line.charAt(index - backslashes - 1) == '\\') {
+            backslashes++;
+        }
+        return backslashes % 2 == 1;
+    }
+
+    private static int wordEnd(String line, int from) {
+        int end = from;
+        while (end < line.length() && !isWhitespace(line.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isWhitespace(int character) {
+        return WHITESPACE.indexOf(character) >= 0;
+    }
+
+    private static boolean isQuote(int character) {
+        return character == '"' || character == '\'';
+    }
+}
