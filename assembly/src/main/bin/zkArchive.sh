@@ -1,13 +1,20 @@
 #!/usr/bin/env bash
-# Shortens starts: writes down the classes of one start in a form that Java maps instead of reading jars. zkServer.sh start calls it after
-# the first start of a distribution, and after one with another Java or other jars; it can be called by hand as well, for a server that is
-# started in another way. It takes the place of the old archive once it is whole, and zkServer.sh uses it as far as it fits. The start that
-# is watched is one with the configured plugins, with data of its own in a temporary directory and on any port of this machine's own
-# address.
+# Usage: zkArchive.sh [--config DIR]
 #
-#   zkArchive.sh [--config DIR]
+# Builds a class data sharing (CDS) archive, which shortens startup. "zkServer.sh start" runs this script after the first start of a
+# distribution and after Java or the jars have changed; run it yourself if the server is started in another way. It records the startup of a
+# server with the configured plugins, a temporary data directory and a free loopback port. The new archive replaces the old one once it is
+# complete, and zkServer.sh uses it as long as it matches.
 #
-# Exit codes: 0 done, or another process is at it; 1 it could not be done.
+# Exit codes: 0 success, or another process is building the archive; 1 failure.
+
+# The comment above is the help text.
+for argument in "$@"; do
+  case "$argument" in
+    -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  esac
+done
+
 set -uo pipefail
 
 script="$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")"

@@ -1,16 +1,25 @@
 #!/usr/bin/env bash
-# Makes a distribution of this one, with exactly the plugins of a list, and checks that a server would start with them.
+# Usage: zkAssemble.sh [--config DIR] [--runtime] LIST TARGET [PLUGIN_DIRECTORY...]
 #
-#   zkAssemble.sh [--config DIR] [--runtime] LIST TARGET [PLUGIN_DIRECTORY...]
+# Builds a distribution from this one with exactly the plugins in LIST, and checks that a server would start with them.
 #
-# The files of DIR go over those in conf/; its zoo.cfg has to choose among the plugins of the list. --runtime adds a Java runtime, cut
-# down by jlink to what these plugins need: for this operating system and processor, and made by the JDK of JAVA_HOME or the PATH.
-# LIST holds one plugin directory's name a line (storage-mapdb); # begins a comment. The line -terminal leaves out what edits and completes
-# lines in zkCli.sh. A plugin is taken from plugins/ of this
-# distribution, or is one of the directories named after TARGET, such as mine/storage-journal; of a line that Maven can read,
-# group:artifact:version, the artifact is the name. TARGET must not exist; TARGET.tar.gz is written beside it, and TARGET.zip where
-# there is a program zip. Exit codes: 0 done, 1 it could not be done, 2 the invocation or the list is wrong. Nothing is left of a
-# distribution that was not finished.
+#   --config DIR   files that replace those in conf/; its zoo.cfg must choose among the listed plugins
+#   --runtime      adds a Java runtime for this operating system and processor, built by jlink from the JDK in JAVA_HOME or the PATH
+#
+# LIST has one plugin directory name per line, such as storage-mapdb; # starts a comment. In a line of the form group:artifact:version, the
+# artifact is the name. The line -terminal omits line editing and completion from zkCli.sh. Plugins come from plugins/ of this distribution or
+# from the directories after TARGET, such as mine/storage-journal. TARGET must not exist. TARGET.tar.gz is written beside it, and TARGET.zip
+# if zip is installed. A failed run leaves nothing behind.
+#
+# Exit codes: 0 success, 1 failure, 2 invalid invocation or list.
+
+# The comment above is the help text.
+for argument in "$@"; do
+  case "$argument" in
+    -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  esac
+done
+
 set -euo pipefail
 
 script="$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")"

@@ -1,20 +1,27 @@
 #!/usr/bin/env bash
-# A whole ensemble on this machine, for trying out and for tests: each server a process of its own, below one directory, on ports of
-# the loopback address.
+# Usage: zkCluster.sh {start|stop|restart|kill|status} [options] [SERVER_NUMBER]...
 #
-#   zkCluster.sh {start|stop|restart|kill|status} [options] [server number]...
+# Runs an ensemble on the loopback address for experiments and tests, with one process per server.
 #
-#   --dir DIR              where the servers live (run/cluster in the working directory): DIR/N holds zoo.cfg, data and logs of server N
-#   --servers COUNT        how many (3)
-#   --client-port PORT     the clients' port of the first; the next have the next ones (2181)
-#   --quorum-port PORT     likewise the port on which a leader takes followers (2888)
-#   --election-port PORT   likewise the port for votes (3888)
+#   --dir DIR              DIR/N holds zoo.cfg, data and logs of server N (default run/cluster in the working directory)
+#   --servers COUNT        the number of servers (default 3)
+#   --client-port PORT     the client port of server 1; the others use the following ports (default 2181)
+#   --quorum-port PORT     likewise for the quorum port (default 2888)
+#   --election-port PORT   likewise for the election port (default 3888)
 #
-# The first start writes DIR/N/zoo.cfg and DIR/N/data/myid. Later ones take what is there, so edit it as you like; rm -r DIR forgets
-# everything. Without numbers a verb means all servers; restart takes one after the other, so that clients are served all the time, and
-# kill ends a process as a crash would. The environment of zkServer.sh holds for every server; the heap is 256 MB each, unless
-# ZK_SERVER_HEAP says otherwise. Exit code 0 when everything asked for was done, and for start, restart and status when the ensemble has
-# a leader; 1 otherwise, 2 for a wrong invocation.
+# The first start writes DIR/N/zoo.cfg and DIR/N/data/myid. Later starts use these files, so you can edit them; delete DIR to start over.
+# Without server numbers, a command applies to all servers. start skips servers that are running. restart handles one server at a time, so
+# the ensemble stays available. kill ends a process as a crash would. The environment variables of zkServer.sh apply to every server;
+# ZK_SERVER_HEAP defaults to 256 MB here.
+#
+# Exit codes: 0 success (start, restart and status also require a leader), 1 failure, 2 invalid invocation.
+
+# The comment above is the help text.
+for argument in "$@"; do
+  case "$argument" in
+    -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  esac
+done
 
 script="${BASH_SOURCE[0]}"
 while [ -L "$script" ]; do
@@ -167,12 +174,17 @@ server() {
 
 # Starts servers at the same time: none waits for the others in vain.
 start_servers() {
-  local number pids=() failed=0 at=0
+  local number starting=() pids=() failed=0 at=0
   for number in "$@"; do
-    server "$number" start > "$directory/$number/start.out" &
-    pids+=($!)
+    if is_running "$number"; then
+      echo "server $number: already running"
+    else
+      server "$number" start > "$directory/$number/start.out" &
+      pids+=($!)
+      starting+=("$number")
+    fi
   done
-  for number in "$@"; do
+  for number in "${starting[@]}"; do
     if ! wait "${pids[$at]}"; then
       failed=1
       echo "server $number:"
@@ -201,12 +213,17 @@ command_of() {
   fi
 }
 
+# The command line is checked because the pid in a stale file may belong to another process.
+is_running() {
+  local pid_file="$directory/$1/server.pid"
+  [ -f "$pid_file" ] && command_of "$(cat "$pid_file")" | grep -qF "$(config_of "$1")"
+}
+
 kill_servers() {
   local number pid_file failed=0
   for number in "$@"; do
     pid_file="$directory/$number/server.pid"
-    # Only a process that runs a server from this directory: a number in an old file may have gone to another process.
-    if [ -f "$pid_file" ] && command_of "$(cat "$pid_file")" | grep -qF "$(config_of "$number")"; then
+    if is_running "$number"; then
       kill -9 "$(cat "$pid_file")"
       rm -f "$pid_file"
       echo "server $number: killed"

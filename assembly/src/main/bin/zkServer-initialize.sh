@@ -4,7 +4,7 @@
 #
 #   zkServer-initialize.sh [--configfile FILE] [--myid NUMBER] [--force]
 #
-# --force deletes the data that is there, of every storage, but no copy of it under another name. Exit codes: 0 done, 1 not done, also after -h.
+# --force deletes the data that is there, of every storage, but no copy of it under another name. Exit codes: 0 done, 1 not done, also after -h (as in Apache's script), but not after --help.
 
 ZOOBINDIR="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
 arguments=("$@")
@@ -15,7 +15,7 @@ set -- "${arguments[@]}"
 
 usage() {
   echo "Usage: $0 [--configfile FILE (now $ZOOCFG)] [--myid NUMBER from 0 to 255] [--force] [-h | --help]"
-  exit 1
+  exit "${1:-1}"
 }
 
 refuse() {
@@ -41,7 +41,8 @@ while [ $# -gt 0 ]; do
       ;;
     --myid=?*) myid="${1#*=}" ;;
     --force) force=yes ;;
-    -h | --help) usage ;;
+    -h) usage ;;
+    --help) usage 0 ;;
     *)
       echo "Unknown option: $1"
       usage

@@ -1,11 +1,18 @@
 #!/usr/bin/env bash
-# Starts, stops and asks a server. Verbs, environment, files and exit codes are those of Apache ZooKeeper's script of this name.
+# Usage: zkServer.sh [--config DIR] {start|start-foreground|stop|version|restart|status|print-cmd} [CONFIG_FILE]
 #
-#   zkServer.sh [--config DIR] {start|start-foreground|stop|version|restart|status|print-cmd} [config file]
+# Starts, stops or queries a server. Commands, environment variables, files and exit codes are those of Apache ZooKeeper's script of this name.
+# CONFIG_FILE is a name in the configuration directory (default zoo.cfg) or a path. bin/zkEnv.sh lists the environment variables.
 #
-# The config file is a name in the configuration directory or a path of its own; start-foreground becomes the Java process, so
-# signals and exit codes are the server's: 0 normal end, 1 failure, also of the machine or the network, 2 invocation or configuration, 3 data
-# directory.
+# start-foreground replaces the script with the Java process, so signals reach the server and the exit code is the server's:
+# 0 normal shutdown, 1 failure (including machine and network failures), 2 invalid invocation or configuration, 3 unusable data directory.
+
+# The comment above is the help text.
+for argument in "$@"; do
+  case "$argument" in
+    -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
+  esac
+done
 
 # A link to this script may stand anywhere: lib/ and plugins/ are found from where the script really is.
 script="${BASH_SOURCE[0]}"

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,8 +26,8 @@ class CleanupIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({"mapdb, mapdb-1", "files, version-2"})
-    void oldSnapshotsGoWhileTheServerServes(String storage, String folder) throws Exception {
+    @CsvSource({"mapdb, mapdb-1, --config .", "files, version-2, --config . data", "mapdb, mapdb-1, data data"})
+    void oldSnapshotsGoWhileTheServerServes(String storage, String folder, String place) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
         int written = 0;
         try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage, "snapCount=50");
@@ -34,7 +35,7 @@ class CleanupIT {
             while (snapshots(data) < SNAPSHOTS && written < WRITES_MAX) {
                 create(client, written++);
             }
-            String said = cleanUp();
+            String said = cleanUp(place);
             assertTrue(said.contains("Removing file: ") && said.contains("snapshot."), said);
             assertTrue(snapshots(data) >= 3, "three stay, and there may be a new one");
             for (int i = 0; i < 100; i++) {
@@ -54,10 +55,11 @@ class CleanupIT {
         client.zk().create("/" + number, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    private String cleanUp() throws InterruptedException {
+    private String cleanUp(String place) throws InterruptedException {
         String script = DISTRIBUTION.directory().resolve("bin/zkCleanup.sh").toString();
-        try (Running tool =
-                Running.start(directory, Map.of(), List.of(script, "--config", directory.toString(), "-n", "3"))) {
+        List<String> command = new ArrayList<>(List.of(script));
+        command.addAll(List.of((place + " -n 3").split(" ", -1)));
+        try (Running tool = Running.start(directory, Map.of(), command)) {
             assertEquals(0, tool.exitCode(), tool.text());
             return tool.text();
         }

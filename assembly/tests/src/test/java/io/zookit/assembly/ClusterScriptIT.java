@@ -71,7 +71,8 @@ class ClusterScriptIT {
         String status = run(0, "status");
         assertTrue(status.contains("does not serve clients"), status);
 
-        String back = run(0, "start", leader);
+        String back = run(0, "start");
+        assertEquals(2, count("server [123]: already running", back), back);
         assertEquals(2, count("server [123] .* follower", back), back);
         try (Client client = Client.connect("127.0.0.1:" + (port + Integer.parseInt(leader) - 1))) {
             client.zk().sync("/kept", null, null);

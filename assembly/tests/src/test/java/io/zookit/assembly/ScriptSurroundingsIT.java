@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,23 @@ class ScriptSurroundingsIT {
                 Map.of("CDPATH", directory.resolve("home").toString()),
                 List.of("bin/zkServer.sh", "print-cmd", configure("dataDir=data")));
         assertTrue(command.contains("--module-path " + distribution.lib()), command);
+    }
+
+    @Test
+    void everyScriptPrintsItsUsageWithoutSideEffects() throws Exception {
+        List<Path> scripts;
+        try (Stream<Path> files = Files.list(distribution.directory().resolve("bin"))) {
+            scripts = files.filter(file -> file.getFileName().toString().matches("zk(?!Env|Folders).*\\.sh"))
+                    .toList();
+        }
+        assertTrue(scripts.size() > 10, scripts::toString);
+        for (Path script : scripts) {
+            String help = run(0, directory, Map.of(), List.of(script.toString(), "--help"));
+            assertTrue(help.startsWith("Usage: "), () -> script + ": " + help);
+        }
+        try (Stream<Path> created = Files.list(directory)) {
+            assertEquals(List.of(), created.toList());
+        }
     }
 
     @Test
