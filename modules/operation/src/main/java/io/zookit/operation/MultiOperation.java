@@ -70,10 +70,10 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
             if (operation == null) {
                 throw new WireFormatException("operation " + header.type() + " cannot be part of a multi");
             }
-            read.add(
+            read.add(RestoreExtension.resolve(
                     operation instanceof CreateOperation create
                             ? createPart(create, body)
-                            : Part.read(operation, body));
+                            : Part.read(operation, body)));
         }
         return new Multi(List.copyOf(read));
     }

@@ -42,7 +42,8 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
             if (operation == null) {
                 throw new WireFormatException("operation " + header.type() + " cannot be part of a multiRead");
             }
-            read.add(new Part(operation, new PathRequest(operation.decode(body).path(), false)));
+            read.add(RestoreExtension.resolve(
+                    new Part(operation, new PathRequest(operation.decode(body).path(), false))));
         }
         return new MultiRead(List.copyOf(read));
     }

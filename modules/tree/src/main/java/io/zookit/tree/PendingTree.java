@@ -71,6 +71,7 @@ public final class PendingTree {
     private int forgottenChanges;
     private long appliedZxid = Long.MIN_VALUE;
     private long digest;
+    private long requiredEpoch;
 
     /**
      * A view with nothing pending.
@@ -140,6 +141,16 @@ public final class PendingTree {
     public int nextSequence(String parentPath, PendingZnode parentNode, IntPredicate isTaken) {
         int counter = parentNode.cversion();
         return counter == Integer.MAX_VALUE ? overflow.next(parentPath, isTaken) : counter;
+    }
+
+    /** Requests that the transactions after the one being prepared have at least this epoch. {@link #clear} drops the request. */
+    public void requireEpoch(long epoch) {
+        requiredEpoch = Math.max(requiredEpoch, epoch);
+    }
+
+    /** Returns the lowest epoch that the next transaction may have. */
+    public long requiredEpoch() {
+        return requiredEpoch;
     }
 
     /** The digest the tree will have; 0 when digests are disabled. */
@@ -287,6 +298,7 @@ public final class PendingTree {
         deletedEphemerals.clear();
         quotaChanges.clear();
         overflow.clear();
+        requiredEpoch = 0;
         forgottenChanges = 0;
         appliedZxid = Long.MIN_VALUE;
     }

@@ -63,6 +63,13 @@ final class Broadcast {
     // ---- proposals
 
     boolean propose(long zxid, byte[] record) {
+        if (begun && !full && nextLeader == Membership.NO_SERVER && Zxid.epoch(zxid) > epoch) {
+            // The proposer requests a later epoch. Promising it has the same effect as a failed attempt to lead
+            // it: the next leader that this server joins chooses a higher one.
+            core.epochs.accept(Zxid.epoch(zxid));
+            core.lookAgain();
+            return false;
+        }
         if (!begun || full || nextLeader != Membership.NO_SERVER || Zxid.epoch(zxid) != epoch) {
             return false;
         }

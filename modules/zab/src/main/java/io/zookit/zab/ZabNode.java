@@ -350,7 +350,8 @@ public final class ZabNode {
      * Proposes a transaction. It is appended and sent before this returns. One of the type reconfig changes the membership: from here to
      * its commit, and for it, quorums of the old and of the new membership are needed.
      *
-     * @param zxid the one after the last proposed, of the epoch the role was given with
+     * @param zxid the one after the last proposed, of the epoch the role was given with. A zxid of a later epoch is not proposed: it
+     *     ends this role, and the ensemble continues above that epoch
      * @param record its bytes; never changed afterwards
      * @return whether it was proposed; false when this server does not lead that epoch any more, or is about to end it: the proposer
      *     learns, or has learned, so by {@link ZabEffects#roleChanged}

@@ -1,7 +1,9 @@
 package io.zookit.zab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.PeerState;
@@ -39,6 +41,29 @@ class ClusterTest {
 
         for (Cluster.Server server : cluster.servers.values()) {
             assertEquals(Zxid.of(1, 30), server.applied, () -> server.id + "\n" + cluster.trace);
+        }
+    }
+
+    @Test
+    void proposingALaterEpochMovesTheEnsembleAboveItAndKeepsTheHistory() {
+        for (long seed = 0; seed < 30; seed++) {
+            Cluster cluster = started(seed, seed % 2 == 0 ? Cluster.threeVoters() : FIVE_AND_ONE);
+            cluster.leader().propose("before");
+            cluster.run(1000);
+
+            assertFalse(cluster.leader().node.propose(Zxid.of(1000, 1), new byte[1]));
+            cluster.run(60_000);
+
+            long epoch = cluster.leader().servedEpoch;
+            assertTrue(epoch > 1000, "seed " + seed + ", epoch " + epoch);
+            for (Cluster.Server server : cluster.servers.values()) {
+                assertEquals(Zxid.of(1, 1), server.applied, "seed " + seed);
+            }
+            cluster.leader().propose("after");
+            cluster.run(1000);
+            for (Cluster.Server server : cluster.servers.values()) {
+                assertEquals(Zxid.of(epoch, 1), server.applied, "seed " + seed);
+            }
         }
     }
 

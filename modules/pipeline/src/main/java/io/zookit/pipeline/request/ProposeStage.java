@@ -123,6 +123,9 @@ public final class ProposeStage {
     /** The header of the next transaction. Nothing is used up until it is proposed. */
     public TxnHeader nextHeader(long sessionId, int cxid) {
         long next = Zxid.counter(lastZxid) == Zxid.COUNTER_MAX ? Zxid.of(Zxid.epoch(lastZxid) + 1, 1) : lastZxid + 1;
+        // A restore may require a later epoch. A standalone server simply continues there; an ensemble holds an
+        // election.
+        next = Math.max(next, Zxid.of(state.pending().requiredEpoch(), 1));
         return new TxnHeader(sessionId, cxid, next, clock.wallMillis());
     }
 

@@ -1,0 +1,51 @@
+package io.zookit.model;
+
+/**
+ * Reserved paths through which backup and restore reach state that the ZooKeeper protocol does not expose. They are not znodes: a Zookit
+ * server interprets them only in the parts of a multi or multiRead. Other servers return {@code NO_NODE}, so any client library can use them
+ * and fall back.
+ */
+public final class RestorePaths {
+    /** The common ancestor of the reserved paths. */
+    public static final String ROOT = "/zookeeper/.ext";
+
+    /**
+     * A getData part of a multiRead. Reads the znode whose path follows this prefix, with the stored {@link EphemeralOwner} in its stat, which
+     * identifies containers and TTL znodes. Requires READ.
+     */
+    public static final String RAW = ROOT + "/raw";
+
+    /**
+     * A setData part of a multi. Sets the data of the znode whose path follows this prefix, and raises its data version to at least the
+     * version in the request. Requires WRITE and ADMIN.
+     */
+    public static final String VERSION = ROOT + "/version";
+
+    /**
+     * A create part of a multi. Creates the znode whose path follows this prefix, without data, and raises its parent's sequence counter to at
+     * least the 4-byte big-endian number in the request's data. Requires CREATE and ADMIN on the parent.
+     */
+    public static final String COUNTER = ROOT + "/counter";
+
+    /**
+     * A check part of a multi, with an epoch in place of the version. Later transactions have at least that epoch, unless the leader fails
+     * first; an ensemble holds an election to get there. Requires WRITE on {@link ZnodePath#CONFIG}, like reconfig, or ADMIN on the root while
+     * the tree holds no application znodes.
+     */
+    public static final String EPOCH = ROOT + "/epoch";
+
+    /** The highest epoch that {@link #EPOCH} accepts. Half of all epochs remain for elections. */
+    public static final int EPOCH_MAX = 1 << 30;
+
+    private RestorePaths() {}
+
+    /** Returns whether a path is {@link #ROOT} or below it. Tools must not copy znodes to such a path. */
+    public static boolean isReserved(String path) {
+        return path.startsWith(ROOT) && (path.length() == ROOT.length() || path.charAt(ROOT.length()) == '/');
+    }
+
+    /** Returns the reserved path that addresses a znode under one of the prefixes. */
+    public static String of(String prefix, String path) {
+        return path.equals(ZnodePath.ROOT) ? prefix : prefix + path;
+    }
+}

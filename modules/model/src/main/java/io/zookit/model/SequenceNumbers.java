@@ -1,0 +1,47 @@
+package io.zookit.model;
+
+/** Derives sequence counters from what clients can see: the stat of a parent and the names of its children. */
+public final class SequenceNumbers {
+    private static final int DIGITS = 10;
+    private static final int FIRST_WITHOUT_PADDING = 1_000_000_000;
+    private static final int LAG_MAX = 1_000_000;
+
+    private SequenceNumbers() {}
+
+    /**
+     * Returns the number that the next sequential child gets. The counter advances only on creation, while the cversion that clients see also
+     * counts deletions and may have overflowed.
+     */
+    public static int counter(Stat stat) {
+        return (stat.cversion() + stat.numChildren()) >>> 1;
+    }
+
+    /**
+     * Returns the lowest counter that is above the sequence number of a child, or 0 if its name has none.
+     *
+     * <p>A suffix of exactly ten digits with a leading zero is always a sequence number. Other digits may be a timestamp or an id, and
+     * count only if they are less than a million above the known counter.
+     *
+     * @param name the name or path of the child
+     * @param counter the parent's counter as far as it is known; it may be too low
+     */
+    public static int counterAbove(String name, int counter) {
+        int start = name.length() - DIGITS;
+        if (start < 0) {
+            return 0;
+        }
+        long number = 0;
+        for (int i = start; i < name.length(); i++) {
+            if (!isDigit(name.charAt(i))) {
+                return 0;
+            }
+            number = number * 10 + (name.charAt(i) - '0');
+        }
+        boolean padded = number < FIRST_WITHOUT_PADDING && (start == 0 || !isDigit(name.charAt(start - 1)));
+        return number < Integer.MAX_VALUE && (padded || number - counter < LAG_MAX) ? (int) number + 1 : 0;
+    }
+
+    private static boolean isDigit(char character) {
+        return character >= '0' && character <= '9';
+    }
+}

@@ -1,0 +1,228 @@
+package io.zookit.operation;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.model.Permissions;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.Stat;
+import io.zookit.model.Txn;
+import io.zookit.model.ZnodePath;
+import io.zookit.model.Zxid;
+import io.zookit.operation.CheckOperation.CheckVersion;
+import io.zookit.operation.CreateOperation.Create;
+import io.zookit.operation.SetDataOperation.SetData;
+import io.zookit.tree.Outcome;
+import io.zookit.tree.PendingZnode;
+import io.zookit.tree.Znode;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
+import java.nio.ByteBuffer;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link RestorePaths}. A part that names a reserved path is replaced when it is decoded, so that limits and the audit log see
+ * the znode that it really accesses. The resulting transactions are standard ones, which Apache ZooKeeper can apply and replay.
+ */
+final class RestoreExtension {
+    private static final int ANY_VERSION = -1;
+
+    private RestoreExtension() {}
+
+    /** Returns the part that a decoded part of a multiRead stands for. */
+    static MultiReadOperation.Part resolve(MultiReadOperation.Part part) {
+        String path = below(RestorePaths.RAW, part.request().path());
+        return path == null || part.operation().code() != OpCode.GET_DATA
+                ? part
+                : new MultiReadOperation.Part(new RawRead(part.operation()), new PathRequest(path, false));
+    }
+
+    /** Returns the part that a decoded part of a multi stands for. */
+    static MultiOperation.Part<?> resolve(MultiOperation.Part<?> part) {
+        if (part.request() instanceof SetData set && part.operation() instanceof SetDataOperation operation) {
+            String path = below(RestorePaths.VERSION, set.path());
+            if (path != null) {
+                return replaced(
+                        operation,
+                        new SetData(path, set.data(), ANY_VERSION),
+                        (request, context) -> raiseVersion(operation, request, set.version(), context));
+            }
+        } else if (part.request() instanceof Create create && part.operation() instanceof CreateOperation operation) {
+            String path = below(RestorePaths.COUNTER, create.path());
+            if (path != null) {
+                return replaced(
+                        operation,
+                        new Create(path, null, create.acl(), create.flags(), create.ttlMillis()),
+                        (request, context) -> raiseCounter(operation, request, number(create.data()), context));
+            }
+        } else if (part.request() instanceof CheckVersion check
+                && part.operation() instanceof CheckOperation operation
+                && RestorePaths.EPOCH.equals(check.path())) {
+            return replaced(operation, check, RestoreExtension::raiseEpoch);
+        }
+        return part;
+    }
+
+    private static @Nullable String below(String prefix, @Nullable String path) {
+        if (path == null || !path.startsWith(prefix)) {
+            return null;
+        }
+        if (path.length() == prefix.length()) {
+            return ZnodePath.ROOT;
+        }
+        return path.charAt(prefix.length()) == '/' ? path.substring(prefix.length()) : null;
+    }
+
+    /** Returns the number in a request's data, or a negative value if there is no valid one. */
+    private static int number(byte @Nullable [] data) {
+        return data == null || data.length != Integer.BYTES
+                ? -1
+                : ByteBuffer.wrap(data).getInt();
+    }
+
+    private static Txn raiseVersion(SetDataOperation operation, SetData request, int wanted, PrepareContext context) {
+        if (wanted < 0) {
+            return Rejection.of(ErrorCode.BAD_ARGUMENTS);
+        }
+        Txn txn = operation.prepare(request, context);
+        if (!(txn instanceof Txn.SetData set)) {
+            return txn;
+        }
+        PendingZnode node = context.pending().find(set.path());
+        if (node == null || !context.allows(node.acl(), Permissions.ADMIN)) {
+            return Rejection.of(ErrorCode.NO_AUTH);
+        }
+        return new Txn.SetData(set.type(), set.path(), set.data(), Math.max(set.version(), wanted));
+    }
+
+    private static Txn raiseCounter(CreateOperation operation, Create request, int wanted, PrepareContext context) {
+        if (wanted < 0) {
+            return Rejection.of(ErrorCode.BAD_ARGUMENTS);
+        }
+        Txn txn = operation.prepare(request, context);
+        if (!(txn instanceof Txn.Create create)) {
+            return txn;
+        }
+        PendingZnode parent = context.pending().findParent(create.path());
+        if (parent == null || !context.allows(parent.acl(), Permissions.ADMIN)) {
+            return Rejection.of(ErrorCode.NO_AUTH);
+        }
+        return new Txn.Create(
+                create.type(),
+                create.path(),
+                null,
+                create.acl(),
+                create.ephemeral(),
+                create.ttlMillis(),
+                Math.max(create.parentCversion(), wanted));
+    }
+
+    private static Txn raiseEpoch(CheckVersion request, PrepareContext context) {
+        int wanted = request.version();
+        if (wanted < 0 || wanted > RestorePaths.EPOCH_MAX) {
+            return Rejection.of(ErrorCode.BAD_ARGUMENTS);
+        }
+        if (wanted > Zxid.epoch(context.header().zxid())) {
+            if (!mayRaiseEpoch(context)) {
+                return Rejection.of(ErrorCode.NO_AUTH);
+            }
+            context.pending().requireEpoch(wanted);
+        }
+        return new Txn.Check(RestorePaths.EPOCH, wanted);
+    }
+
+    /** The root is open to everyone by default, so its ACL suffices only while an election cannot disturb an application. */
+    private static boolean mayRaiseEpoch(PrepareContext context) {
+        PendingZnode config = context.pending().find(ZnodePath.CONFIG);
+        if (config != null && context.allows(config.acl(), Permissions.WRITE)) {
+            return true;
+        }
+        PendingZnode root = context.pending().find(ZnodePath.ROOT);
+        return root != null && root.childCount() == 1 && context.allows(root.acl(), Permissions.ADMIN);
+    }
+
+    private static <R extends RequestBody> MultiOperation.Part<R> replaced(
+            WriteOperation<R> standard, R request, BiFunction<R, PrepareContext, Txn> preparation) {
+        return new MultiOperation.Part<>(new ReplacedWrite<>(standard, preparation), request);
+    }
+
+    /** A standard operation that prepares a different transaction. */
+    private record ReplacedWrite<R extends RequestBody>(
+            WriteOperation<R> standard, BiFunction<R, PrepareContext, Txn> preparation) implements WriteOperation<R> {
+        @Override
+        public OpCode code() {
+            return standard.code();
+        }
+
+        @Override
+        public R decode(JuteReader body) {
+            return standard.decode(body);
+        }
+
+        @Override
+        public Txn prepare(R request, PrepareContext context) {
+            return preparation.apply(request, context);
+        }
+
+        @Override
+        public boolean grows(R request) {
+            return standard.grows(request);
+        }
+
+        @Override
+        public boolean makesEphemeral(R request) {
+            return standard.makesEphemeral(request);
+        }
+
+        @Override
+        public void writeReply(Outcome outcome, JuteWriter reply) {
+            standard.writeReply(outcome, reply);
+        }
+    }
+
+    /** A getData whose stat has the stored owner. */
+    private record RawRead(ReadOperation<PathRequest> standard) implements ReadOperation<PathRequest> {
+        @Override
+        public OpCode code() {
+            return standard.code();
+        }
+
+        @Override
+        public PathRequest decode(JuteReader body) {
+            return standard.decode(body);
+        }
+
+        @Override
+        public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+            Znode node = context.find(request.path());
+            ErrorCode mayRead = context.mayRead(request.path(), node);
+            if (node == null || mayRead != ErrorCode.OK) {
+                return mayRead;
+            }
+            if (node.dataLength() < 0) {
+                reply.writeBuffer(null);
+            } else {
+                reply.writeBuffer(node.content(), node.dataOffset(), node.dataLength());
+            }
+            Stat stat = node.stat();
+            reply.writeStat(new Stat(
+                    stat.czxid(),
+                    stat.mzxid(),
+                    stat.ctime(),
+                    stat.mtime(),
+                    stat.version(),
+                    stat.cversion(),
+                    stat.aversion(),
+                    node.ephemeralOwner(),
+                    stat.dataLength(),
+                    stat.numChildren(),
+                    stat.pzxid()));
+            return ErrorCode.OK;
+        }
+
+        @Override
+        public long answerBytes(PathRequest request, ReadContext context) {
+            return standard.answerBytes(request, context);
+        }
+    }
+}
