@@ -1,4 +1,4 @@
-/** Backups of a running ensemble: the tree as of one zxid in a file, and the way back. */
+/** Backup and restore of a running ensemble. */
 module io.zookit.backup {
     requires io.zookit.client;
     requires io.zookit.wire;

@@ -160,6 +160,65 @@ class BackupIT {
         assertNull(client.getData("/queue", false, null));
     }
 
+    /** Takes a backup in which /numbers has version 2 and /queue has the counter 31. */
+    private void backUpNumbers() throws Exception {
+        try (Server server = Server.start(DISTRIBUTION, directory.resolve("from"));
+                Client client = Client.connect(server)) {
+            ZooKeeper zk = client.zk();
+            zk.create("/numbers", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            zk.setData("/numbers", null, -1);
+            zk.setData("/numbers", null, -1);
+            zk.create("/queue", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
+            zk.create("/queue/job-0000000030", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            tool(0, "backup", server.connectString(), "numbers");
+        }
+    }
+
+    private static void assertContinues(ZooKeeper client, long epochMin, int versionMin) throws Exception {
+        Stat stat = client.setData("/numbers", null, -1);
+        assertTrue(stat.getMzxid() >> 32 >= epochMin, stat::toString);
+        assertTrue(stat.getVersion() > versionMin, stat::toString);
+        assertEquals(
+                "/queue/job-0000000031",
+                client.create("/queue/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+    }
+
+    @Test
+    void zxidsVersionsAndCountersContinueAfterARestore() throws Exception {
+        backUpNumbers();
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory.resolve("ensemble"), 3).startAll()) {
+            String follower = ensemble.awaitFollower().connectString();
+            String restored = tool(0, "restore", "numbers", follower).text();
+            assertFalse(restored.contains("warning"), restored);
+            try (Client client = ensemble.client()) {
+                assertContinues(client.zk(), 1_000, 1_000_002);
+            }
+        }
+        // Apache ZooKeeper replays the log of the restore.
+        Path files = directory.resolve("files");
+        try (Server server = Server.start(DISTRIBUTION, files, "plugin.storage=files")) {
+            tool(0, "restore", "numbers", server.connectString(), "--epoch-margin", "7", "--version-margin", "50");
+        }
+        try (ApacheServer server = ApacheServer.start(files);
+                Client client = Client.connect(server.connectString())) {
+            assertContinues(client.zk(), 7, 52);
+        }
+    }
+
+    @Test
+    void aRestoreToApacheWarnsThatZxidsAndVersionsMayRepeat() throws Exception {
+        backUpNumbers();
+        try (ApacheServer server = ApacheServer.start(directory.resolve("to"));
+                Client client = Client.connect(server.connectString())) {
+            String restored =
+                    tool(0, "restore", "numbers", server.connectString()).text();
+            assertTrue(restored.contains("warning: The epoch was not raised"), restored);
+            assertTrue(restored.contains("warning: 1 znodes did not get the backup's data version"), restored);
+            assertContinues(client.zk(), 0, 0);
+        }
+    }
+
     @Test
     void aDamagedBackupIsNamedAndNotRestored() throws Exception {
         try (Server server = Server.start(DISTRIBUTION, directory.resolve("server"));
@@ -181,7 +240,7 @@ class BackupIT {
     void aServerThatWantsToKnowItsClientsIsNamedAsTheReason() throws Exception {
         String[] enforced = {"enforce.auth.enabled=true", "enforce.auth.schemes=digest"};
         try (Server server = Server.start(DISTRIBUTION, directory.resolve("server"), enforced)) {
-            String reason = "answers no client that has not proved who it is";
+            String reason = "requires authentication";
             String refused = toolOf("ip:", 3, "backup", server.connectString(), "nightly")
                     .text();
             assertTrue(refused.contains(reason) && refused.contains("--auth"), refused);

@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.client.Client;
 import io.zookit.client.SessionState;
+import io.zookit.model.RestorePaths;
 import io.zookit.model.ZnodePath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,7 @@ import java.util.concurrent.ExecutionException;
 /** Takes backups of a running ensemble. */
 public final class Backup {
     private static final int ATTEMPTS_MAX = 5;
-    /** As many as the system follows. */
+    /** The operating system's limit. */
     private static final int LINKS_MAX = 40;
 
     private final Connection connection;
@@ -23,7 +24,7 @@ public final class Backup {
     private final BackupProgress progress;
 
     /**
-     * @param progress hears on a thread of its own
+     * @param progress called on the client's callback thread
      */
     public Backup(Connection connection, Clock clock, BackupProgress progress) {
         this.connection = connection;
@@ -32,11 +33,11 @@ public final class Backup {
     }
 
     /**
-     * Writes the tree, as it was at one zxid, into a file.
+     * Writes a subtree, as of one zxid, to a file.
      *
-     * @param top the znode that is read with all below it
-     * @param target the file; another backup there is replaced once this one is complete
-     * @throws BackupException when there can be none; the target is as it was then
+     * @param top the root of the subtree
+     * @param target the file; an existing backup is replaced once the new one is complete
+     * @throws BackupException if the backup fails; the target is then unchanged
      */
     public BackupSummary take(String top, Path target) {
         String problem = ZnodePath.problem(top);
@@ -45,7 +46,7 @@ public final class Backup {
         }
         try {
             if (Files.exists(target) && (!Files.isRegularFile(target) || !mayBeReplaced(target))) {
-                throw new BackupException(target + " exists, and is no backup: it is left as it is");
+                throw new BackupException(target + " exists and is not a backup, so it was not replaced");
             }
             Path file = behindLinks(target);
             for (int attempt = 1; ; attempt++) {
@@ -66,7 +67,7 @@ public final class Backup {
         }
     }
 
-    /** Where links lead, also to a file that is not there yet: a link to another disk stays one. */
+    /** Follows symbolic links, even dangling ones, so that a link to another disk is not replaced. */
     private static Path behindLinks(Path target) throws IOException {
         Path file = target;
         for (int links = 0; links < LINKS_MAX && Files.isSymbolicLink(file); links++) {
@@ -79,14 +80,14 @@ public final class Backup {
         return Files.size(target) == 0 || BackupReader.isBackup(target);
     }
 
-    /** Without a connection there are no events, so an attempt ends with its connection. */
+    /** Watch events are lost while disconnected, so an attempt ends with its connection. */
     private BackupSummary attempt(String top, Path target) throws IOException {
         CompletableFuture<BackupSummary> result = new CompletableFuture<>();
         Link link = new Link(result);
         try (Readings readings = new Readings(target);
-                Client client = connection.open(link::changed)) {
-            ClientSource source = new ClientSource(client, result::completeExceptionally);
-            Set<String> leftOut = connection.isWholeTree() ? Set.of(ZnodePath.CONFIG) : Set.of();
+                Client client = connection.withoutChroot().open(link::changed)) {
+            ClientSource source = new ClientSource(client, connection, result);
+            Set<String> leftOut = connection.isWholeTree() ? Set.of(ZnodePath.CONFIG, RestorePaths.ROOT) : Set.of();
             Capture capture = new Capture(
                     source,
                     top,
@@ -104,7 +105,7 @@ public final class Backup {
         }
     }
 
-    /** Answers may still come: after this none of them counts, and nothing unfinished is left. */
+    /** Ignores any further responses and removes the unfinished file. */
     private static CompletableFuture<Boolean> stopped(Client client, ClientSource source, Capture capture) {
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         client.later(() -> {
@@ -133,7 +134,7 @@ public final class Backup {
         }
     }
 
-    /** Hears of the end of the connection. */
+    /** Fails the attempt when the connection is lost. */
     private static final class Link {
         private final CompletableFuture<BackupSummary> result;
         private boolean stood;
@@ -153,7 +154,7 @@ public final class Backup {
         }
     }
 
-    /** All has to begin again. */
+    /** The backup must start over. */
     private static final class ConnectionLostException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

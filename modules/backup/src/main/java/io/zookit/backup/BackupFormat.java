@@ -5,26 +5,35 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The form of a file; all numbers have their highest byte first.
+ * Constants of the backup file format. All numbers are big-endian; strings, buffers and ACLs are encoded as in the client protocol.
  *
  * <pre>
  * ZKBACKUP                 8 bytes
- * version                  4 bytes: 1
+ * format version           4 bytes: 1 or 2
  * length, header           4 bytes, then zxid, time, source and top
- * znodes                   compressed (zlib): for each its length in 4 bytes and the znode, a parent before its children;
- *                          after the last the length -1, and 8 bytes each for the number of znodes and of bytes of data
+ * znodes                   zlib stream: a 4-byte length and a record for each znode, parents before children;
+ *                          then the length -1, and 8 bytes each for the number of znodes and the bytes of data
  * ZKBACKED                 8 bytes
- * checksum                 32 bytes: SHA-256 of all before it
+ * checksum                 32 bytes: SHA-256 of all preceding bytes
+ *
+ * record                   path, data, ACL, owner (8 bytes; encodes the node type), sequence counter (4 bytes),
+ *                          and from format version 2 the data version (4 bytes)
  * </pre>
  */
 final class BackupFormat {
-    static final int VERSION = 1;
+    static final int VERSION = 2;
+    static final int VERSION_WITHOUT_DATA_VERSIONS = 1;
     static final int CHECKSUM_BYTES = 32;
     static final int MARK_BYTES = 8;
-    /** After the length of the last znode. */
+    /** Follows the last znode in place of a length. */
     static final int NO_MORE = -1;
 
     static final int END_BYTES = MARK_BYTES + CHECKSUM_BYTES;
+
+    /** The longest data of a znode. The client accepts no longer response. */
+    static final int DATA_BYTES_MAX = 64 * 1024 * 1024;
+    /** The longest header, and the longest record without its data. */
+    static final int METADATA_BYTES_MAX = 8 * 1024 * 1024;
 
     private static final String BEGIN = "ZKBACKUP";
     private static final String END = "ZKBACKED";

@@ -1,12 +1,12 @@
 package io.zookit.backup;
 
-/** Hears how far a backup or its restoration has come. */
+/** Receives progress updates of a backup or restore. */
 public interface BackupProgress {
     /**
-     * @param znodes how many have been read from the servers or the file, or written to the servers
+     * @param znodes the number of znodes read or written so far
      */
     void read(long znodes);
 
-    /** The connection was lost, and with it the events of changes, so that all begins again. */
+    /** Called when the backup starts over, because watch events were lost with the connection. */
     void beginsAgain(String why);
 }

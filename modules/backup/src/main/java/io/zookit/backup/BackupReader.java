@@ -1,11 +1,15 @@
 package io.zookit.backup;
 
+import io.zookit.model.EphemeralOwner;
+import io.zookit.model.ZnodePath;
+import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -14,24 +18,28 @@ import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a backup. It can be opened only when every byte is as it was written. */
+/**
+ * Reads and validates a backup file. A correct checksum does not make a file trustworthy, so lengths and paths are validated too.
+ */
 public final class BackupReader implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final int LOOK_BYTES = 512;
 
     private final Path path;
     private final Header header;
+    private final boolean hasVersions;
     private final DataInputStream znodes;
     private long count;
     private long dataBytes;
 
-    private BackupReader(Path path, Header header, DataInputStream znodes) {
+    private BackupReader(Path path, Header header, boolean hasVersions, DataInputStream znodes) {
         this.path = path;
         this.header = header;
+        this.hasVersions = hasVersions;
         this.znodes = znodes;
     }
 
-    /** Whether a file is a backup, or may be what is left of one: it begins like one, is empty, or holds bytes that no text has. */
+    /** Returns whether a file may be a backup, possibly a corrupt one: it starts like one, is empty, or is not text. */
     public static boolean mayBeBackup(Path path) throws IOException {
         if (!Files.isRegularFile(path)) {
             return false;
@@ -47,7 +55,7 @@ public final class BackupReader implements AutoCloseable {
         }
     }
 
-    /** Whether a file begins as backups do. One of which the beginning is damaged does not. */
+    /** Returns whether a file starts with the backup marker. */
     static boolean isBackup(Path path) throws IOException {
         try (InputStream file = Files.newInputStream(path)) {
             return isBegin(file.readNBytes(BackupFormat.MARK_BYTES));
@@ -60,14 +68,14 @@ public final class BackupReader implements AutoCloseable {
     }
 
     /**
-     * Reads a whole file.
+     * Validates a whole file.
      *
-     * @throws DamagedBackupException when it is not as it was written
+     * @throws DamagedBackupException if it is corrupt
      */
     public static BackupSummary verify(Path path) throws IOException {
         try (BackupReader reader = open(path)) {
-            while (reader.next() != null) {
-                // The last one knows how many there have to be.
+            while (reader.next(false) != null) {
+                // Reading validates each record, and the totals at the end.
             }
             Header header = reader.header;
             return new BackupSummary(
@@ -75,23 +83,33 @@ public final class BackupReader implements AutoCloseable {
         }
     }
 
-    /** Checks every byte, and goes back to the first znode. */
+    /** Verifies the checksum and returns a reader positioned at the first znode. */
     static BackupReader open(Path path) throws IOException {
         checkBytes(path);
         DataInputStream file = new DataInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES));
         try {
             file.skipNBytes(BackupFormat.MARK_BYTES);
             int version = file.readInt();
-            if (version != BackupFormat.VERSION) {
+            if (version != BackupFormat.VERSION && version != BackupFormat.VERSION_WITHOUT_DATA_VERSIONS) {
                 throw new DamagedBackupException(
-                        path, "is of form " + version + ", and these tools read form " + BackupFormat.VERSION);
+                        path, "has format version " + version + "; this tool reads up to " + BackupFormat.VERSION);
             }
-            Header header = Header.of(file.readNBytes(file.readInt()));
+            Header header = readHeader(path, file);
             InputStream inflated = new BufferedInputStream(new InflaterInputStream(file), BUFFER_BYTES);
-            return new BackupReader(path, header, new DataInputStream(inflated));
+            return new BackupReader(path, header, version == BackupFormat.VERSION, new DataInputStream(inflated));
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
+        }
+    }
+
+    private static Header readHeader(Path path, DataInputStream file) throws IOException {
+        try {
+            Header header = Header.of(readBytes(file, file.readInt(), BackupFormat.METADATA_BYTES_MAX));
+            checkPath(header.top());
+            return header;
+        } catch (EOFException | WireFormatException invalid) {
+            throw new DamagedBackupException(path, "has an invalid header: " + reason(invalid));
         }
     }
 
@@ -99,28 +117,94 @@ public final class BackupReader implements AutoCloseable {
         return header;
     }
 
-    /** The next znode, after its parent; {@code null} after the last. */
+    boolean hasVersions() {
+        return hasVersions;
+    }
+
+    /** Returns the next znode, or {@code null} after the last. Parents precede their children. */
     @Nullable
     SavedZnode next() throws IOException {
+        return next(true);
+    }
+
+    /** Validation skips the data, so that a wrong length is detected before anything of that size is allocated. */
+    private @Nullable SavedZnode next(boolean withData) throws IOException {
         try {
             int length = znodes.readInt();
             if (length == BackupFormat.NO_MORE) {
                 checkCounts(znodes.readLong(), znodes.readLong());
                 return null;
             }
-            SavedZnode znode = SavedZnode.of(znodes.readNBytes(length));
+            SavedZnode znode = readRecord(length, withData);
+            checkPath(znode.path());
+            if (!Placement.isWithin(znode.path(), header.top())) {
+                throw new WireFormatException("its path is outside " + header.top());
+            }
+            if (EphemeralOwner.isSession(znode.owner())) {
+                throw new WireFormatException("it is ephemeral");
+            }
             count++;
-            dataBytes += znode.dataBytes();
             return znode;
-        } catch (EOFException | ZipException | WireFormatException | IllegalArgumentException wrong) {
-            throw new DamagedBackupException(path, "was written wrongly: znode " + (count + 1) + ": " + wrong);
+        } catch (EOFException | ZipException | WireFormatException | IllegalArgumentException invalid) {
+            throw new DamagedBackupException(path, "znode " + (count + 1) + " is invalid: " + reason(invalid));
         }
+    }
+
+    private SavedZnode readRecord(int length, boolean withData) throws IOException {
+        checkLength(length, BackupFormat.DATA_BYTES_MAX + BackupFormat.METADATA_BYTES_MAX);
+        int left = length - 2 * Integer.BYTES;
+        byte[] name = readBytes(znodes, znodes.readInt(), Math.min(left, BackupFormat.METADATA_BYTES_MAX));
+        left -= name.length;
+        int dataLength = znodes.readInt();
+        byte[] data = null;
+        if (dataLength != -1) {
+            checkLength(dataLength, Math.min(left, BackupFormat.DATA_BYTES_MAX));
+            if (withData) {
+                data = readBytes(znodes, dataLength, dataLength);
+            } else {
+                znodes.skipNBytes(dataLength);
+            }
+            left -= dataLength;
+            dataBytes += dataLength;
+        }
+        JuteReader rest = JuteReader.of(readBytes(znodes, left, BackupFormat.METADATA_BYTES_MAX - name.length));
+        SavedZnode znode = SavedZnode.read(new String(name, StandardCharsets.UTF_8), data, rest, hasVersions);
+        if (rest.remaining() > 0) {
+            throw new WireFormatException("its length is " + rest.remaining() + " bytes more than its fields");
+        }
+        return znode;
+    }
+
+    private static byte[] readBytes(DataInputStream in, int length, int lengthMax) throws IOException {
+        checkLength(length, lengthMax);
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return bytes;
+    }
+
+    private static void checkLength(int length, int lengthMax) {
+        if (length < 0 || length > lengthMax) {
+            throw new WireFormatException("a length of " + length + " bytes is out of range");
+        }
+    }
+
+    private static void checkPath(String znodePath) {
+        String problem = ZnodePath.problem(znodePath);
+        if (problem != null) {
+            throw new WireFormatException(problem);
+        }
+    }
+
+    private static String reason(Exception invalid) {
+        return invalid instanceof EOFException ? "unexpected end of file" : String.valueOf(invalid.getMessage());
     }
 
     private void checkCounts(long znodesWritten, long dataBytesWritten) {
         if (count != znodesWritten || dataBytes != dataBytesWritten) {
             throw new DamagedBackupException(
-                    path, "was written wrongly: " + count + " znodes of " + znodesWritten + " are there");
+                    path,
+                    "contains " + count + " znodes with " + dataBytes + " bytes of data, but declares " + znodesWritten
+                            + " with " + dataBytesWritten);
         }
     }
 
@@ -138,21 +222,18 @@ public final class BackupReader implements AutoCloseable {
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES)) {
             byte[] begin = file.readNBytes(BackupFormat.MARK_BYTES);
             if (!Arrays.equals(begin, BackupFormat.beginMark())) {
-                throw new DamagedBackupException(
-                        path, "does not begin as a backup does: it is none, or is damaged there");
+                throw new DamagedBackupException(path, "is not a backup, or its first bytes are corrupt");
             }
             checksum.update(begin);
             update(checksum, file, length - BackupFormat.MARK_BYTES - BackupFormat.END_BYTES);
             byte[] end = file.readNBytes(BackupFormat.MARK_BYTES);
             if (!Arrays.equals(end, BackupFormat.endMark())) {
                 throw new DamagedBackupException(
-                        path,
-                        "does not end as a backup does: it is cut short after " + length
-                                + " bytes, or is damaged there");
+                        path, "has no end marker: it is truncated after " + length + " bytes, or corrupt");
             }
             checksum.update(end);
             if (!Arrays.equals(checksum.digest(), file.readNBytes(BackupFormat.CHECKSUM_BYTES))) {
-                throw new DamagedBackupException(path, "is damaged: its bytes do not have the checksum at its end");
+                throw new DamagedBackupException(path, "is damaged: checksum mismatch");
             }
         }
     }

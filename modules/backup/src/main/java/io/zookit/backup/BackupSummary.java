@@ -1,13 +1,13 @@
 package io.zookit.backup;
 
 /**
- * What is in a backup.
+ * The contents of a backup.
  *
- * @param zxid the transaction after which the tree was as it is in the file
- * @param timeMillis when it was taken, by the clock of the machine that did it, in milliseconds since 1970
- * @param source the servers that were asked, as they were written
- * @param top the znode that stands at the top, as the clients of these servers name it
- * @param znodes how many there are
- * @param dataBytes what they hold together, not compressed
+ * @param zxid the last transaction that the backup reflects
+ * @param timeMillis when it was taken, in milliseconds since 1970 by the client's clock
+ * @param source the connect string that it was taken from
+ * @param top the root of the saved subtree, relative to the source's chroot
+ * @param znodes the number of znodes
+ * @param dataBytes the uncompressed size of their data
  */
 public record BackupSummary(long zxid, long timeMillis, String source, String top, long znodes, long dataBytes) {}

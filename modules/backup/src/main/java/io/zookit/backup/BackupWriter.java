@@ -13,7 +13,7 @@ import java.security.DigestOutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
-/** Writes a backup beside its place, and moves it there when it is complete: what stood there before stays until then. */
+/** Writes a backup to a temporary file, and renames it to the target when it is complete. */
 final class BackupWriter implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -45,13 +45,17 @@ final class BackupWriter implements AutoCloseable {
 
     void write(SavedZnode znode) throws IOException {
         byte[] bytes = znode.toBytes();
+        if (bytes.length - znode.dataBytes() > BackupFormat.METADATA_BYTES_MAX) {
+            throw new BackupException(znode.path() + ": path and ACL exceed the backup format's limit of "
+                    + BackupFormat.METADATA_BYTES_MAX + " bytes");
+        }
         znodes.writeInt(bytes.length);
         znodes.write(bytes);
         count++;
         dataBytes += znode.dataBytes();
     }
 
-    /** Ends the file and puts it in its place, on the disk. */
+    /** Completes the file, syncs it to disk and renames it. */
     BackupSummary finish() throws IOException {
         znodes.writeInt(BackupFormat.NO_MORE);
         znodes.writeLong(count);
@@ -70,7 +74,7 @@ final class BackupWriter implements AutoCloseable {
         return new BackupSummary(header.zxid(), header.timeMillis(), header.source(), header.top(), count, dataBytes);
     }
 
-    /** Removes what is not finished. */
+    /** Deletes the temporary file if it was not finished. */
     @Override
     public void close() throws IOException {
         deflater.end();

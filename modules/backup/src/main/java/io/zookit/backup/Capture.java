@@ -9,23 +9,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one backup over the client protocol, which has no request for a whole tree as of one zxid.
+ * Takes one backup over the client protocol, which cannot read a whole tree as of one zxid.
  *
- * <p>There would be other ways. An observer gets a snapshot from the leader, but needs the port and the credentials of the servers
- * among themselves, and a single server has no such port. The admin server of Apache ZooKeeper gives out a snapshot, but one that writes have
- * gone into while it was made. A client needs only what every client has, and both kinds of servers answer it alike.
+ * <p>The alternatives need more. An observer receives a snapshot, but needs the quorum port and credentials, which a standalone server lacks.
+ * Apache ZooKeeper's admin server provides only a fuzzy snapshot.
  *
- * <p>So a recursive watch comes first, which tells of every change from then on. Then the whole tree is read ({@link TreeReading}); then
- * what has changed meanwhile, until there is a zxid at which every znode is known ({@link Settlement}); then it is written
- * ({@link Delivery}).
+ * <p>A recursive watch is set first, and reports every later change. Then the whole tree is read ({@link TreeReading}), changed znodes are
+ * reread until all are known at one zxid ({@link Settlement}), and the result is written ({@link Delivery}).
  *
- * <p>A plain object without a thread: answers, events and {@link #begin} come one after the other.
+ * <p>Not thread-safe: responses, events and {@link #begin} must be delivered serially.
  */
 final class Capture {
-    /** How often the ACLs of some znodes may have changed while the backup was written, before there will be none. */
+    /** How often the file is written before the backup fails because of concurrent ACL changes. */
     private static final int DELIVERIES_MAX = 10;
 
-    /** Begins the file, once the zxid is known. */
+    /** Opens the file once the zxid is known. */
     interface Writers {
         BackupWriter open(long zxid) throws IOException;
     }
@@ -45,8 +43,8 @@ final class Capture {
     private int deliveries;
 
     /**
-     * @param top the znode that is read with all below it
-     * @param leftOut what is no part of a backup, with all below it
+     * @param top the root of the subtree
+     * @param leftOut the roots of subtrees to exclude
      */
     Capture(
             Source source,
@@ -66,12 +64,12 @@ final class Capture {
         this.settlement = new Settlement(source, changed, readings, top, this::deliver);
     }
 
-    /** Begins to read. The watch has to stand. */
+    /** Starts reading. The watch must already be set. */
     void begin() {
         new TreeReading(source, leftOut, new FirstReading()).begin(top);
     }
 
-    /** A znode at the top or below it has changed. */
+    /** Handles a watch event. */
     void event(WatchEvent event) {
         if (leftOut.stream()
                 .noneMatch(path -> event.path().equals(path) || event.path().startsWith(path + "/"))) {
@@ -83,8 +81,8 @@ final class Capture {
     private void deliver(Moment moment) {
         try {
             if (++deliveries > DELIVERIES_MAX) {
-                throw new BackupException("ACLs change so often that there is no zxid at which all are known."
-                        + " Take the backup at a quieter time.");
+                throw new BackupException(
+                        "ACLs change too often to find a consistent zxid." + " Retry under lower write load.");
             }
             BackupWriter opened = writers.open(moment.zxid());
             writer = opened;
@@ -111,14 +109,14 @@ final class Capture {
         settlement.begin();
     }
 
-    /** Removes what was not finished. */
+    /** Deletes the unfinished file. */
     void abandon() throws IOException {
         if (writer != null) {
             writer.close();
         }
     }
 
-    /** Keeps what the first reading finds. */
+    /** Stores the results of the initial scan. */
     private final class FirstReading implements TreeReading.Found {
         @Override
         public void znode(Reading reading) {

@@ -14,13 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of each znode that has changed since a backup began. All others are as they were first read.
+ * Tracks the znodes that have changed since the backup started. All others are as the initial scan read them.
  *
- * <p>It goes on with each event, while a {@link Moment} keeps what was known at one zxid. It can also stand still: events that come then
- * count only when it moves on, so that memory does not grow with them while a backup is written.
+ * <p>It is updated by each event, while a {@link Moment} preserves the state at one zxid. It can be paused while the file is written; events are
+ * then merged per path and applied when it resumes.
  */
 final class ChangedZnodes {
-    /** How many znodes that change again and again are remembered. */
+    /** The number of frequently changing znodes that are tracked. */
     private static final int BUSY_MAX = 500;
 
     private static final int UNKNOWN_BYTES = 64 * 1024;
@@ -28,16 +28,16 @@ final class ChangedZnodes {
     enum State {
         /** It has changed since it was read. */
         UNREAD,
-        /** It is as it was read last. */
+        /** Its latest read is current. */
         PRESENT,
         /** It does not exist, or is ephemeral and so never part of a backup. */
         ABSENT
     }
 
-    /** One of them. */
+    /** The state of one changed znode. */
     static final class Entry {
         private State state = State.UNREAD;
-        /** Created since the backup began, and not among what was first read: when it is deleted, nothing has to be remembered. */
+        /** Created after the backup started and not in the initial scan, so it can be forgotten when it is deleted. */
         private boolean isNew;
 
         private long offset;
@@ -51,23 +51,23 @@ final class ChangedZnodes {
             return state;
         }
 
-        /** Where its newest reading is in {@link Readings}; only of one that is present. */
+        /** Returns the offset of its latest read in {@link Readings}. Valid only if it is present. */
         long offset() {
             return offset;
         }
 
-        /** The ACL, if it is known to be the one of the znode that was seen. */
+        /** Returns the cached ACL if it matches the stat. */
         @Nullable
         List<Acl> acl(Stat seen) {
             return czxid == seen.czxid() && aversion == seen.aversion() ? acl : null;
         }
 
-        /** Whether the newest reading shows the znode that was seen. */
+        /** Returns whether the latest read matches the stat. */
         boolean isAsRead(Stat seen) {
             return state == State.PRESENT && acl(seen) != null && mzxid == seen.mzxid();
         }
 
-        /** How long its data was, or what is assumed of one that was not read. */
+        /** Returns its last known data length, or an estimate. */
         int likelyBytes() {
             return dataBytes;
         }
@@ -77,14 +77,14 @@ final class ChangedZnodes {
         }
     }
 
-    /** What happened to a znode while the others stood still. */
+    /** The first and last event of a znode while paused. */
     private record Events(WatchEvent.Type first, WatchEvent.Type last) {}
 
     private final Map<String, Entry> entries = new HashMap<>();
     private final Set<String> unread = new LinkedHashSet<>();
     private final Set<String> busy = new LinkedHashSet<>();
     private final Map<String, Events> waiting = new LinkedHashMap<>();
-    /** The moments that may still become whole, the oldest first. */
+    /** The candidates that are still valid, oldest first. */
     private final List<Moment> moments = new ArrayList<>();
 
     private boolean still;
@@ -97,12 +97,12 @@ final class ChangedZnodes {
         }
     }
 
-    /** From now on events wait. */
+    /** Pauses: later events are deferred. */
     void standStill() {
         still = true;
     }
 
-    /** Takes in all events that have waited. */
+    /** Resumes and applies the deferred events. */
     void moveOn() {
         still = false;
         waiting.forEach(this::apply);
@@ -134,7 +134,7 @@ final class ChangedZnodes {
         setUnread(path, entry);
     }
 
-    /** Lets the moments keep what was known until now. */
+    /** Lets each candidate moment preserve the current state of a znode. */
     private void changing(String path, @Nullable Entry entry, boolean replaced) {
         for (Moment moment : moments) {
             if (replaced && moment.misses(path)) {
@@ -144,7 +144,7 @@ final class ChangedZnodes {
         }
     }
 
-    /** The moments that may still become whole, the oldest first. */
+    /** The candidates that are still valid, oldest first. */
     List<Moment> moments() {
         return moments;
     }
@@ -173,13 +173,13 @@ final class ChangedZnodes {
         busy.remove(path);
     }
 
-    /** What is known of a znode that has changed; {@code null} for all others. */
+    /** Returns the entry of a changed znode, or {@code null} if it has not changed. */
     @Nullable
     Entry find(String path) {
         return entries.get(path);
     }
 
-    /** A znode is among those that were first read. */
+    /** Records that the initial scan read a znode. */
     void firstRead(String path) {
         Entry entry = entries.get(path);
         if (entry != null) {
@@ -188,9 +188,9 @@ final class ChangedZnodes {
     }
 
     /**
-     * A znode was read again.
+     * Records that a znode was reread.
      *
-     * @param offset where this reading is in {@link Readings}
+     * @param offset its position in {@link Readings}
      */
     void present(Reading reading, long offset) {
         String path = reading.znode().path();
@@ -208,7 +208,7 @@ final class ChangedZnodes {
         }
     }
 
-    /** A znode was not there, or is ephemeral. */
+    /** Records that a znode does not exist or is ephemeral. */
     void absent(String path) {
         Entry entry = entries.get(path);
         if (entry != null) {
@@ -217,7 +217,7 @@ final class ChangedZnodes {
         }
     }
 
-    /** A znode has to be read again, with its ACL, though no event has told of a change. */
+    /** Marks a znode and its ACL for rereading although there was no event. */
     void doubt(String path) {
         Entry entry = entries.get(path);
         changing(path, entry, false);
@@ -230,24 +230,24 @@ final class ChangedZnodes {
         setUnread(path, entry);
     }
 
-    /** A znode is there though no event has told of it, or the last one told of its end. */
+    /** Marks a znode for reading that exists although no event reported it. */
     void unheard(String path) {
         Entry entry = entries.get(path);
         changing(path, entry, false);
         setUnread(path, entry == null ? added(path) : entry);
     }
 
-    /** The znodes that have to be read again, in the order of their changes. */
+    /** Returns the znodes to reread, in the order of their changes. */
     Collection<String> unread() {
         return unread;
     }
 
-    /** Znodes that change again and again, the last to change at the end. */
+    /** Returns the frequently changing znodes, least recently changed first. */
     Collection<String> busy() {
         return busy;
     }
 
-    /** The paths of all that have changed, but for what was created and deleted since. */
+    /** Returns the changed paths, except those that were created and deleted again. */
     Set<String> paths() {
         return entries.keySet();
     }

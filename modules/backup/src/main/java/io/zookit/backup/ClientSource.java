@@ -9,47 +9,63 @@ import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.RestorePaths;
 import io.zookit.model.Stat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** A server, by a client. All its methods are called on the client's thread of answers, so that no answer comes before it is waited for. */
+/** A {@link Source} backed by a client. Its methods must be called on the client's callback thread, so that responses are handled in order. */
 final class ClientSource implements Source {
     private static final String DIGEST = "digest";
-    /** What a server shows in place of a password's hash. */
+    /** Replaces a password hash that the server hides. */
     private static final String HIDDEN = ":x";
 
     private final Client client;
-    private final Consumer<RuntimeException> failed;
+    private final Connection connection;
+    private final CompletableFuture<?> result;
+    /** Whether the server reports container and TTL types. */
+    private boolean readsTypes;
+
     private boolean over;
 
     /**
-     * @param failed hears once why there will be no more answers
+     * @param client has no chroot, so that it can reach {@link RestorePaths}
+     * @param connection provides the chroot
+     * @param result completed exceptionally if a request fails; responses are ignored once it is complete
      */
-    ClientSource(Client client, Consumer<RuntimeException> failed) {
+    ClientSource(Client client, Connection connection, CompletableFuture<?> result) {
         this.client = client;
-        this.failed = failed;
+        this.connection = connection;
+        this.result = result;
     }
 
     /**
-     * Hears of every change at a znode and below it. A server may be behind the others: it catches up first, so that a backup has all that was
-     * acknowledged before it began.
+     * Sets a recursive watch. A sync comes first, so that the backup contains every write that was acknowledged before it started.
+     *
+     * @param ready runs when the watch is set
      */
-    void watch(String top, Consumer<WatchEvent> watcher, Runnable standing) {
-        ask(top, client.sync(top), path -> {});
-        CompletableFuture<String> watch =
-                client.watch(top, WatchMode.PERSISTENT_RECURSIVE, event -> guarded(() -> watcher.accept(event)));
-        ask(top, watch, path -> standing.run());
+    void watch(String top, Consumer<WatchEvent> watcher, Runnable ready) {
+        String path = connection.toServer(top);
+        ask(top, client.sync(path), synced -> {});
+        ask(top, client.getTogether(Extensions.probe()), probed -> {
+            readsTypes = probed != null && Extensions.areSupported(probed);
+        });
+        CompletableFuture<String> watch = client.watch(
+                path,
+                WatchMode.PERSISTENT_RECURSIVE,
+                event -> guarded(() ->
+                        watcher.accept(new WatchEvent(event.type(), connection.toClient(event.path()), event.zxid()))));
+        ask(top, watch, watched -> ready.run());
     }
 
     @Override
     public void accessList(String path, Answer<AccessList> answer) {
-        ask(path, client.accessList(path), list -> {
+        ask(path, client.accessList(connection.toServer(path)), list -> {
             if (list != null && list.entries().stream().anyMatch(ClientSource::isHidden)) {
-                throw new BackupException(path + ": these credentials do not see the passwords in its ACL."
-                        + " Give those of the superuser (--auth), or of a user with the permission ADMIN.");
+                throw new BackupException(path + ": the server hides the password hashes in its ACL."
+                        + " Use the credentials of the superuser (--auth) or of a user with ADMIN permission.");
             }
             answer.take(list);
         });
@@ -61,17 +77,21 @@ final class ClientSource implements Source {
 
     @Override
     public void children(String path, Answer<Children> answer) {
-        ask(path, client.children(path, null), answer);
+        ask(path, client.children(connection.toServer(path), null), answer);
     }
 
     @Override
     public void stat(String path, Answer<Stat> answer) {
-        ask(path, client.stat(path, null), answer);
+        ask(path, client.stat(connection.toServer(path), null), answer);
     }
 
     @Override
     public void together(List<String> paths, Answer<DataTogether> answer) {
-        ask(paths.size() + " znodes", client.getTogether(paths), read -> {
+        List<String> serverPaths = paths.stream()
+                .map(connection::toServer)
+                .map(path -> readsTypes ? RestorePaths.of(RestorePaths.RAW, path) : path)
+                .toList();
+        ask(paths.size() + " znodes", client.getTogether(serverPaths), read -> {
             for (int i = 0; read != null && i < paths.size(); i++) {
                 ErrorCode error = read.parts().get(i).error();
                 if (error != ErrorCode.OK && error != ErrorCode.NO_NODE) {
@@ -83,7 +103,7 @@ final class ClientSource implements Source {
     }
 
     private <T> void ask(String what, CompletableFuture<T> question, Answer<T> answer) {
-        // What fails in an answer is handed on by guarded; this future has nothing to add.
+        // guarded() reports any failure, so the returned future is not needed.
         var unused = question.whenComplete((value, failure) -> guarded(() -> {
             if (failure != null) {
                 checkAbsent(what, failure);
@@ -92,7 +112,7 @@ final class ClientSource implements Source {
         }));
     }
 
-    /** That there is no such znode is an answer; every other failure ends the backup. */
+    /** NO_NODE is a valid result; any other failure ends the backup. */
     private static void checkAbsent(String what, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
         if (!(cause instanceof ClientException known)) {
@@ -108,28 +128,28 @@ final class ClientSource implements Source {
                 switch (code) {
                     case NO_AUTH ->
                         what
-                                + ": these credentials may not read it. Give those of the superuser (--auth), or of a user who may.";
+                                + ": permission denied. Use the credentials of the superuser (--auth) or of a user with READ permission.";
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH -> Connection.REQUIRED;
                     case UNIMPLEMENTED, MARSHALLING_ERROR ->
-                        what + ": the server refuses a request that backups need: " + code
-                                + ". It has to be of ZooKeeper 3.6 or later, with the standard watch manager.";
+                        what + ": the server rejected a request that backups need: " + code
+                                + ". Backups require ZooKeeper 3.6 or later with the standard watch manager.";
                     default -> what + ": " + message;
                 });
     }
 
     private void guarded(Runnable step) {
-        if (over) {
+        if (over || result.isDone()) {
             return;
         }
         try {
             step.run();
         } catch (RuntimeException failure) {
             over = true;
-            failed.accept(failure);
+            result.completeExceptionally(failure);
         }
     }
 
-    /** Nothing that comes from now on counts. */
+    /** Ignores all further responses and events. */
     void stop() {
         over = true;
     }

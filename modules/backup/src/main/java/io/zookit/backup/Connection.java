@@ -3,27 +3,27 @@ package io.zookit.backup;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
+import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Which servers are asked, and with which credentials.
+ * The servers to connect to, and the credentials to use.
  *
  * @param servers {@code host:port,host:port/chroot}
- * @param credentials what the servers are told about this client
- * @param properties how the connection is protected, by the names of Apache ZooKeeper's system properties
+ * @param credentials sent to the server with addauth
+ * @param properties TLS and SASL settings, under the names of Apache ZooKeeper's system properties
  */
 public record Connection(String servers, List<Credentials> credentials, Map<String, String> properties) {
-    static final String REFUSED = "The server has refused the credentials.";
-    /** What a server with {@code enforce.auth.enabled} means by closing the session. */
-    static final String REQUIRED =
-            "The server answers no client that has not proved who it is. Give credentials of a scheme in its"
-                    + " enforce.auth.schemes (--auth, or ZK_AUTH), or a login or a certificate.";
+    static final String REFUSED = "Authentication failed: the server rejected the credentials.";
+    /** The reason why a server with {@code enforce.auth.enabled} closes the session. */
+    static final String REQUIRED = "The server requires authentication. Provide credentials for a scheme in its"
+            + " enforce.auth.schemes (--auth or ZK_AUTH), a SASL login or a client certificate.";
 
     /**
-     * @throws IllegalArgumentException when this names no server
+     * @throws IllegalArgumentException if the connect string is invalid
      */
     public Connection {
         Client.checkServers(servers);
@@ -34,11 +34,11 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
         this(servers, credentials, Map.of());
     }
 
-    /** A scheme and what it asks for, such as {@code digest} and {@code user:password}. */
+    /** A scheme and its secret, such as {@code digest} and {@code user:password}. */
     public record Credentials(String scheme, String secret) {
         /**
-         * @param text scheme, colon, secret
-         * @throws IllegalArgumentException when it has another form; the message does not show it
+         * @param text {@code SCHEME:SECRET}
+         * @throws IllegalArgumentException if it has another form; the message does not include the text
          */
         public static Credentials parse(String text) {
             int colon = text.indexOf(':');
@@ -55,18 +55,44 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
         }
     }
 
-    /** Whether the clients of these servers see the whole tree, and not what is below a chroot. */
+    /** Returns whether the connection has no chroot. */
     boolean isWholeTree() {
-        int slash = servers.indexOf('/');
-        return slash < 0 || servers.substring(slash).strip().equals("/");
+        return chrootOf(servers).isEmpty();
     }
 
-    /** Begins to connect. */
+    /** Returns the chroot of a connect string, or an empty string if it has none. */
+    static String chrootOf(String servers) {
+        int slash = servers.indexOf('/');
+        String chroot = slash < 0 ? "" : servers.substring(slash).strip();
+        return chroot.equals(ZnodePath.ROOT) ? "" : chroot;
+    }
+
+    Connection withoutChroot() {
+        int slash = servers.indexOf('/');
+        return slash < 0 ? this : new Connection(servers.substring(0, slash), credentials, properties);
+    }
+
+    /** Prepends the chroot to a path. */
+    String toServer(String path) {
+        String chroot = chrootOf(servers);
+        if (chroot.isEmpty()) {
+            return path;
+        }
+        return path.equals(ZnodePath.ROOT) ? chroot : chroot + path;
+    }
+
+    /** Removes the chroot from a path at or below it. */
+    String toClient(String path) {
+        int length = chrootOf(servers).length();
+        return path.length() == length ? ZnodePath.ROOT : path.substring(length);
+    }
+
+    /** Starts connecting. */
     Client open(Consumer<SessionState> listener) {
         Client client = Client.connect(
                 ClientOptions.of(servers).withStateListener(listener).withProperties(properties));
         for (Credentials each : credentials) {
-            // A refusal ends the session, which the listener hears.
+            // A rejection ends the session, which the listener observes.
             var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));
         }
         return client;

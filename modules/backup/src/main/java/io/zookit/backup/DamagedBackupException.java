@@ -2,7 +2,7 @@ package io.zookit.backup;
 
 import java.nio.file.Path;
 
-/** A file is no backup, or not the whole of one, or not as it was written. */
+/** A file is not a backup, or is truncated or corrupt. */
 public final class DamagedBackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -12,33 +12,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the znodes into the backup, and looks at each once more on the way: there are no events for changes of ACLs, but a stat counts
- * them. One that was not changed until now had the ACL that was read at the zxid of the backup, too. Of a znode that has been deleted since,
- * this cannot be said any more; it keeps the ACL that was read. The same look shows whether znodes have come of which there was no event.
+ * Writes the znodes to the file, and rereads each one's stat on the way. ACL changes trigger no event, but an unchanged ACL version proves that the
+ * saved ACL was current at the backup's zxid. A znode that was deleted since cannot be checked, and keeps the ACL that was read. The stat also reveals
+ * children that no event reported.
  */
 final class Delivery {
     private static final int QUESTIONS_MAX = 20;
-    /** Znodes that are looked at in one request. It brings their data once more, so those with much of it are looked at alone. */
+    /** Znodes checked in one multiRead. It returns their data too, so large znodes are checked individually. */
     private static final int TOGETHER_MAX = 100;
 
     private static final int LITTLE_BYTES = 4 * 1024;
-    private static final long DATA_BYTES_MAX = 16 * 1024 * 1024;
+    private static final int SHORT_PATH_CHARS = Source.TOGETHER_PATH_CHARS_MAX / TOGETHER_MAX;
+    private static final long DATA_BYTES_MAX = 8 * 1024 * 1024;
 
-    /** Hears of the end. */
+    /** Receives the result. */
     interface Ended {
         /**
-         * With any of these, the backup is of no use.
+         * The file is valid only if both lists are empty.
          *
-         * @param changed znodes that have another ACL than was read
-         * @param missing znodes that were not read, because no event has told of them
+         * @param changed znodes whose ACL differs from the one that was read
+         * @param missing znodes that were not read because no event reported them
          */
         void delivered(List<String> changed, List<String> missing);
     }
 
     /**
-     * A znode that goes into the backup.
+     * A znode to write.
      *
-     * @param listedZxid its children of then were read, or their events have come
+     * @param listedZxid its children as of this zxid are known, from a listing or from events
      */
     private record Delivered(Reading reading, long listedZxid) {
         SavedZnode znode() {
@@ -53,9 +54,9 @@ final class Delivery {
     private final Ended done;
 
     private final Readings.First first;
-    /** Changed znodes that have taken the place of what was first read. */
+    /** Changed znodes that were written in place of their initial read. */
     private final Set<String> placed = new HashSet<>();
-    /** The others, once all that was first read is done. */
+    /** The remaining changed znodes, written after the initial scan. */
     private @Nullable Iterator<String> others;
 
     private final List<String> doubtful = new ArrayList<>();
@@ -78,7 +79,9 @@ final class Delivery {
         while (!ended && questions < QUESTIONS_MAX && dataBytes < DATA_BYTES_MAX && hidden.hasRoom()) {
             List<Delivered> together = new ArrayList<>();
             Delivered next = next();
-            while (next != null && next.znode().dataBytes() <= LITTLE_BYTES) {
+            while (next != null
+                    && next.znode().dataBytes() <= LITTLE_BYTES
+                    && next.znode().path().length() <= SHORT_PATH_CHARS) {
                 together.add(next);
                 next = together.size() < TOGETHER_MAX ? next() : null;
             }
@@ -98,7 +101,7 @@ final class Delivery {
     }
 
     private void askTogether(List<Delivered> znodes) {
-        long bytes = znodes.stream().mapToLong(each -> each.znode().dataBytes()).sum();
+        long bytes = znodes.stream().mapToLong(each -> each.znode().size()).sum();
         questions++;
         dataBytes += bytes;
         source.together(znodes.stream().map(each -> each.znode().path()).toList(), answer -> {
@@ -114,10 +117,10 @@ final class Delivery {
 
     private void askAlone(Delivered delivered) {
         questions++;
-        dataBytes += delivered.znode().dataBytes();
+        dataBytes += delivered.znode().size();
         source.stat(delivered.znode().path(), stat -> {
             questions--;
-            dataBytes -= delivered.znode().dataBytes();
+            dataBytes -= delivered.znode().size();
             take(delivered, stat);
             goOn();
         });
@@ -138,7 +141,7 @@ final class Delivery {
         }
     }
 
-    /** A parent comes before its children: in the first reading, and by the order of paths among those that have come since. */
+    /** Parents precede children: by scan order for the initial scan, and by path order for newer znodes. */
     private @Nullable Delivered next() {
         if (others == null) {
             for (Reading reading = first.next(); reading != null; reading = first.next()) {
@@ -164,7 +167,7 @@ final class Delivery {
         return known == null ? null : asNew(readings.later(known.offset()));
     }
 
-    /** There were events for all its children, as for itself. */
+    /** Events reported a new znode and all of its children. */
     private static Delivered asNew(Reading reading) {
         return new Delivered(reading, reading.czxid());
     }

@@ -3,7 +3,7 @@ package io.zookit.backup;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** The beginning of a file, which is not compressed. */
+/** The uncompressed header of a backup file. */
 record Header(long zxid, long timeMillis, String source, String top) {
     byte[] toBytes() {
         JuteWriter writer = new JuteWriter(128);

@@ -11,21 +11,20 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Finds znodes of which no event has told: servers send none for what a client may not read. The stat of a parent shows that a child has come or gone
- * since they were listed. Then they are listed once more, and each that may be new is asked for its stat. Most servers refuse that of a hidden one, and
- * the backup ends with it; older ones give it to everyone, and it shows whether the znode was there at the zxid of the backup. Of one that has been
- * deleted since, nothing can be found any more.
+ * Finds znodes that no event reported: servers send none for a znode that the client may not read. If a parent's pzxid has advanced, its
+ * children are listed again and each possibly new one is checked with exists. Most servers deny that for an unreadable znode, which fails the backup.
+ * Older ones return the stat, which shows whether the znode existed at the backup's zxid. A znode that was deleted since cannot be detected.
  */
 final class HiddenZnodes {
     private static final int QUESTIONS_MAX = 100;
-    /** Lists of children in memory. */
+    /** The number of child lists held in memory. */
     private static final int LISTS_MAX = 10;
-    /** Parents that may wait for their list before no more znodes are looked at. */
+    /** No more znodes are checked while this many parents wait to be listed. */
     private static final int PARENTS_MAX = 1_000;
 
     private record Parent(String path, long listedZxid) {}
 
-    /** Children that were not asked yet. */
+    /** Children that have not been checked yet. */
     private record Names(Parent parent, Iterator<String> left) {}
 
     private final Source source;
@@ -35,13 +34,17 @@ final class HiddenZnodes {
     private final Deque<Parent> parents = new ArrayDeque<>();
     private final Deque<Names> lists = new ArrayDeque<>();
     private final List<String> found = new ArrayList<>();
-    /** Lists that are on their way. */
+    /** Pending getChildren requests. */
     private int listing;
 
     private int questions;
+    /** The total path length of {@link #parents}. */
+    private long parentChars;
+    /** The total path length of pending stat requests. */
+    private long questionChars;
 
     /**
-     * @param answered runs after each answer
+     * @param answered runs after each response
      */
     HiddenZnodes(Source source, Moment moment, Runnable answered) {
         this.source = source;
@@ -50,19 +53,20 @@ final class HiddenZnodes {
     }
 
     /**
-     * Takes a newer look at a znode.
+     * Checks a newer stat of a znode.
      *
-     * @param listedZxid its children of then are known
+     * @param listedZxid its children as of this zxid are known
      */
     void look(String path, long listedZxid, Stat stat) {
         if (stat.pzxid() > listedZxid && stat.numChildren() > 0) {
             parents.add(new Parent(path, listedZxid));
+            parentChars += path.length();
             goOn();
         }
     }
 
     private void goOn() {
-        while (questions < QUESTIONS_MAX && !lists.isEmpty()) {
+        while (questions < QUESTIONS_MAX && questionChars < Source.PENDING_PATH_CHARS_MAX && !lists.isEmpty()) {
             Names names = lists.element();
             if (names.left().hasNext()) {
                 ask(ZnodePath.child(names.parent().path(), names.left().next()), names.parent());
@@ -77,6 +81,7 @@ final class HiddenZnodes {
 
     private void list(Parent parent) {
         listing++;
+        parentChars -= parent.path().length();
         source.children(parent.path(), children -> {
             listing--;
             if (children != null) {
@@ -93,8 +98,10 @@ final class HiddenZnodes {
             return;
         }
         questions++;
+        questionChars += path.length();
         source.stat(path, stat -> {
             questions--;
+            questionChars -= path.length();
             if (stat != null
                     && stat.czxid() > parent.listedZxid()
                     && stat.czxid() <= moment.zxid()
@@ -107,15 +114,15 @@ final class HiddenZnodes {
     }
 
     boolean hasRoom() {
-        return parents.size() < PARENTS_MAX;
+        return parents.size() < PARENTS_MAX && parentChars < Source.PENDING_PATH_CHARS_MAX;
     }
 
-    /** Whether all that was looked at is settled. */
+    /** Returns whether all checks are complete. */
     boolean isDone() {
         return parents.isEmpty() && lists.isEmpty() && listing == 0 && questions == 0;
     }
 
-    /** Those that were there at the zxid of the backup, and are not in it. */
+    /** Returns the znodes that existed at the backup's zxid but are not in the file. */
     List<String> found() {
         return found;
     }

@@ -11,25 +11,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changed znodes as they were at one zxid. Some may be missing at first: their events had come by then, but not their data. A later
- * reading still shows them, unless they have changed once more in between; then this moment is lost.
+ * A candidate for the backup's zxid, with the state of the changed znodes at that zxid. Some are missing at first: their event has arrived, but
+ * not their data. A later read supplies them, unless they change again before it, which invalidates the candidate.
  */
 final class Moment {
     /**
-     * What is known of a znode.
+     * The state of a znode.
      *
-     * @param offset where its reading is in {@link Readings}, if it is present
+     * @param offset its position in {@link Readings}, if it is present
      */
     record Known(State state, long offset) {
         static final Known ABSENT = new Known(State.ABSENT, 0);
-        /** No event had told of it: it was as it was first read, or did not exist. */
+        /** No event had reported it: it was as in the initial scan, or did not exist. */
         private static final Known UNCHANGED = new Known(State.UNREAD, 0);
     }
 
     private final ChangedZnodes changed;
     private final long zxid;
     private final Set<String> missing;
-    /** Those that are different by now, or were missing. */
+    /** Znodes that have changed since, or were missing. */
     private final Map<String, Known> then = new HashMap<>();
 
     private boolean lost;
@@ -60,20 +60,20 @@ final class Moment {
         lost = true;
     }
 
-    /** A missing znode was found. */
+    /** Supplies a missing znode. */
     void found(String path, Known known) {
         missing.remove(path);
         then.put(path, known);
     }
 
-    /** What is known of a znode is about to change. */
+    /** Preserves a znode's state before it is updated. */
     void keep(String path, @Nullable Entry entry) {
         if (!missing.contains(path)) {
             then.putIfAbsent(path, entry == null ? Known.UNCHANGED : new Known(entry.state(), entry.offset()));
         }
     }
 
-    /** A znode at that zxid; {@code null} when it was as it was first read, or did not exist and was not read either. */
+    /** Returns the state of a znode at this zxid, or {@code null} if the initial scan applies. */
     @Nullable
     Known find(String path) {
         Known known = then.get(path);
@@ -84,7 +84,7 @@ final class Moment {
         return entry == null ? null : new Known(entry.state(), entry.offset());
     }
 
-    /** The paths of all that were present, each after its parent. */
+    /** Returns the paths of the changed znodes that existed, parents first. */
     List<String> present() {
         Set<String> paths = new HashSet<>(changed.paths());
         paths.addAll(then.keySet());

@@ -1,23 +1,23 @@
 package io.zookit.backup;
 
+import io.zookit.model.RestorePaths;
 import io.zookit.model.ZnodePath;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which znodes of a backup are restored, and where.
+ * Selects the znodes of a backup to restore, and maps their paths.
  *
- * @param top the top of the backup
- * @param place the path that it gets
- * @param only restored with all below it; everything is when this is the top
- * @param whole whether {@code /zookeeper} in the backup is the servers' own
- * @param withQuotas whether quotas are restored, too: only to where they were, as they name the znodes they are for
+ * @param top the root of the saved subtree
+ * @param place the path that the top is restored to
+ * @param only the root of the subtree to restore
+ * @param whole whether {@code /zookeeper} in the backup is the servers' system subtree
+ * @param withQuotas whether quotas are restored. They refer to absolute paths, so this requires restoring to the original location.
  */
 record Placement(String top, String place, String only, boolean whole, boolean withQuotas) {
     private static final String INNER = ZnodePath.ZOOKEEPER + "/";
 
     /**
-     * @throws BackupException when a path is none, or not in the backup
+     * @throws BackupException if a path is invalid, reserved or not in the backup
      */
     static Placement of(Header header, RestoreOptions options, Connection target) {
         String place = checked(options.place() == null ? header.top() : options.place());
@@ -25,8 +25,11 @@ record Placement(String top, String place, String only, boolean whole, boolean w
         if (!isWithin(only, header.top())) {
             throw new BackupException(only + " is not in the backup, which begins at " + header.top());
         }
-        boolean whole = new Connection(header.source(), List.of()).isWholeTree()
-                && header.top().equals(ZnodePath.ROOT);
+        if (RestorePaths.isReserved(target.toServer(place))) {
+            throw new BackupException(place + ": paths below " + RestorePaths.ROOT + " are reserved");
+        }
+        boolean whole =
+                Connection.chrootOf(header.source()).isEmpty() && header.top().equals(ZnodePath.ROOT);
         boolean back = target.isWholeTree() && place.equals(ZnodePath.ROOT);
         return new Placement(header.top(), place, only, whole, whole && back);
     }
@@ -39,13 +42,13 @@ record Placement(String top, String place, String only, boolean whole, boolean w
         return path;
     }
 
-    /** Where a znode goes; {@code null} when it is not restored. */
+    /** Returns the target path of a znode, or {@code null} if it is not restored. */
     @Nullable
     String of(String path) {
         return !isWithin(path, only) || isServersOwn(path) ? null : moved(path);
     }
 
-    /** Where a znode goes that stands above those that are restored; {@code null} when it does not. */
+    /** Returns the target path of an ancestor of the restored subtree, or {@code null} for any other znode. */
     @Nullable
     String above(String path) {
         return !path.equals(only) && isWithin(only, path) ? moved(path) : null;
@@ -59,28 +62,28 @@ record Placement(String top, String place, String only, boolean whole, boolean w
         return place.equals(ZnodePath.ROOT) ? below : place + below;
     }
 
-    /** Whether the backup has a znode for a path above those that are restored. */
+    /** Returns whether the backup contains an ancestor, given its target path. */
     boolean isInBackup(String placeAbove) {
         return isWithin(placeAbove, place);
     }
 
-    /** Where the znode goes that stands above all others. */
+    /** Returns the target path of the restored subtree's root. */
     String first() {
         return moved(only);
     }
 
-    /** Whether a znode is a quota, which has to come last: it would count, and could refuse, what comes after it. */
+    /** Returns whether a znode belongs to a quota. Quotas are restored last, because they could reject later writes. */
     boolean isQuota(String path) {
         return withQuotas && path.startsWith(INNER);
     }
 
-    /** These exist on every server. Without quotas, all below them is of no use. */
+    /** The built-in znodes exist on every server, and their descendants matter only for quotas. */
     private boolean isServersOwn(String path) {
         boolean inner = path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(INNER);
         return whole && inner && (!withQuotas || ZnodePath.isReserved(path));
     }
 
-    private static boolean isWithin(String path, String above) {
+    static boolean isWithin(String path, String above) {
         return above.equals(ZnodePath.ROOT) || path.equals(above) || path.startsWith(above + "/");
     }
 }

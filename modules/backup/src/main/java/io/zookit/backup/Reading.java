@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.client.Data;
 import io.zookit.model.Acl;
+import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
@@ -9,38 +10,37 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A znode as it was read, with what shows later whether it is still the same.
+ * A znode as it was read, with the stat fields that reveal later changes.
  *
- * @param czxid which transaction has created it
- * @param mzxid which has changed its data last
- * @param pzxid which has created or deleted a child of it last
- * @param aversion how often its ACL had changed
+ * @param czxid the zxid of its creation
+ * @param mzxid the zxid of its last data change
+ * @param pzxid the zxid of the last creation or deletion of a child
+ * @param aversion its ACL version
  */
 record Reading(SavedZnode znode, long czxid, long mzxid, long pzxid, int aversion) {
     static Reading of(String path, Data data, List<Acl> acl) {
         Stat stat = data.stat();
-        SavedZnode znode = new SavedZnode(path, data.bytes(), acl, stat.ephemeralOwner(), nextNumber(stat));
+        SavedZnode znode = new SavedZnode(
+                path, data.bytes(), acl, stat.ephemeralOwner(), SequenceNumbers.counter(stat), stat.version());
         return new Reading(znode, stat.czxid(), stat.mzxid(), stat.pzxid(), stat.aversion());
     }
 
-    /**
-     * Clients see creations and deletions of children in one number, but only the creations count for the names of sequential ones. Their
-     * double may have run over.
-     */
-    static int nextNumber(Stat stat) {
-        return (stat.cversion() + stat.numChildren()) >>> 1;
-    }
-
-    /** Whether a later look shows the same znode, not one that was created in its place. */
+    /** Returns whether a later stat belongs to the same znode, not to a re-created one. */
     boolean isSame(@Nullable Stat later) {
         return later != null && later.czxid() == czxid;
     }
 
-    /** What goes into the backup, when a later look has shown more of the numbers of its children. */
+    /** Returns the znode to write, with the sequence counter of a later stat if there is one. */
     SavedZnode finished(@Nullable Stat later) {
         return later == null || !isSame(later)
                 ? znode
-                : new SavedZnode(znode.path(), znode.data(), znode.acl(), znode.owner(), nextNumber(later));
+                : new SavedZnode(
+                        znode.path(),
+                        znode.data(),
+                        znode.acl(),
+                        znode.owner(),
+                        SequenceNumbers.counter(later),
+                        znode.version());
     }
 
     byte[] toBytes() {
@@ -60,6 +60,7 @@ record Reading(SavedZnode znode, long czxid, long mzxid, long pzxid, int aversio
         long mzxid = reader.readLong();
         long pzxid = reader.readLong();
         int aversion = reader.readInt();
-        return new Reading(SavedZnode.of(reader.readRaw(reader.remaining())), czxid, mzxid, pzxid, aversion);
+        SavedZnode znode = SavedZnode.read(reader.readRequiredString(), reader.readBuffer(), reader, true);
+        return new Reading(znode, czxid, mzxid, pzxid, aversion);
     }
 }

@@ -18,8 +18,8 @@ import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read so far, on disk, so that memory does not have to hold the tree: the first reading in its order, compressed, and the later
- * ones of znodes that have changed, each to be found by its offset in the file.
+ * Spools read znodes to disk, so that the tree need not fit in memory. The initial scan is compressed and read back sequentially; rereads are
+ * addressed by offset.
  */
 final class Readings implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
@@ -33,7 +33,7 @@ final class Readings implements AutoCloseable {
     private long laterEnd;
 
     /**
-     * @param target beside which the files stand meanwhile
+     * @param target the temporary files are created in this file's directory
      */
     Readings(Path target) throws IOException {
         firstFile = TemporaryFiles.beside(target);
@@ -62,7 +62,7 @@ final class Readings implements AutoCloseable {
         }
     }
 
-    /** Keeps a later reading, and returns its offset. */
+    /** Stores a reread and returns its offset. */
     long addLater(Reading reading) {
         try {
             byte[] bytes = reading.toBytes();
@@ -91,13 +91,13 @@ final class Readings implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (later.read(bytes, offset + bytes.position()) < 0) {
-                throw new EOFException(laterFile + " has become shorter");
+                throw new EOFException(laterFile + " was truncated");
             }
         }
         return bytes.flip();
     }
 
-    /** Goes through the first reading, which has ended. */
+    /** Opens the completed initial scan. */
     First first() {
         try {
             return new First(new DataInputStream(new BufferedInputStream(
@@ -119,9 +119,9 @@ final class Readings implements AutoCloseable {
         }
     }
 
-    /** The first reading, from its beginning on. */
+    /** A cursor over the initial scan. */
     record First(DataInputStream file) implements AutoCloseable {
-        /** The next znode; {@code null} after the last. */
+        /** Returns the next znode, or {@code null} after the last. */
         @Nullable
         Reading next() {
             try {

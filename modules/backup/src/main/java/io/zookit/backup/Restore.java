@@ -6,28 +6,27 @@ import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
-import io.zookit.model.ErrorCode;
+import io.zookit.model.RestorePaths;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the znodes of a backup to a running ensemble. Nothing is written before the whole file was found sound. */
+/** Writes the znodes of a backup to a running ensemble. The whole file is validated before anything is written. */
 public final class Restore {
-    /** Znodes that are looked for at a time. */
-    private static final int LOOKS_MAX = 1_000;
-
-    private static final long LOOKS_BYTES_MAX = 16 * 1024 * 1024;
+    private static final int BATCH_ZNODES_MAX = 1_000;
+    private static final long BATCH_BYTES_MAX = 4 * 1024 * 1024;
+    private static final String QUOTA_USAGE = "/zookeeper_stats";
 
     private final Connection connection;
     private final BackupProgress progress;
 
     /**
-     * @param progress hears on the thread that restores
+     * @param progress called on the thread that runs the restore
      */
     public Restore(Connection connection, BackupProgress progress) {
         this.connection = connection;
@@ -37,17 +36,31 @@ public final class Restore {
     /**
      * Restores a backup.
      *
-     * @throws DamagedBackupException when the file is not as it was written
-     * @throws BackupException when the servers or what they hold prevent it
+     * @throws DamagedBackupException if the file is corrupt
+     * @throws BackupException if the servers or their existing znodes prevent the restore
      */
     public RestoreSummary run(Path file, RestoreOptions options) throws IOException {
         BackupSummary summary = BackupReader.verify(file);
+        List<String> warnings = new ArrayList<>();
         Placement placement;
         try (BackupReader reader = BackupReader.open(file)) {
             placement = Placement.of(reader.header(), options, connection);
+            if (!reader.hasVersions()) {
+                warnings.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
+                        + " from versions may repeat.");
+            }
         }
-        try (Client client = connection.open(state -> {})) {
-            return new Run(file, summary, options, placement, client).restore();
+        try {
+            if (!options.overwriting()) {
+                try (RestoreTarget target = new RestoreTarget(connection)) {
+                    new Run(file, options, placement, target).refuseExisting();
+                }
+            }
+            // Before any znode is written: an empty ensemble permits it without the superuser.
+            warnings.addAll(new EpochAdvance(connection, summary.zxid(), options).run());
+            try (RestoreTarget target = new RestoreTarget(connection)) {
+                return new Run(file, options, placement, target).restore(summary, warnings);
+            }
         } catch (ClientException failure) {
             throw new BackupException(
                     switch (failure.code()) {
@@ -59,218 +72,226 @@ public final class Restore {
         }
     }
 
-    /** A znode of the backup with its new path. */
-    private record Placed(String path, SavedZnode znode) {}
-
-    private interface Step {
-        void take(List<Placed> znodes);
-    }
-
-    /** One restoration. */
+    /** The passes over the file for one session. */
     private final class Run {
         private final Path file;
-        private final BackupSummary summary;
         private final RestoreOptions options;
         private final Placement placement;
-        private final Client client;
+        private final RestoreTarget target;
         private final Transactions transactions;
-        /** A chroot may still have to be created. */
+        /** False if the chroot has yet to be created. */
         private final boolean rootExists;
+        /** Whether the restored subtree has no children at the target. */
+        private final boolean empty;
 
-        private final List<String> missingAbove = new ArrayList<>();
+        private final Findings withoutTtl = new Findings();
+        private final Findings reserved = new Findings();
+        /** Ancestors of the restored subtree with at least this path length were missing. */
+        private int missingFromLength = Integer.MAX_VALUE;
+
         private @Nullable SavedZnode root;
         private long created;
         private long overwritten;
 
-        Run(Path file, BackupSummary summary, RestoreOptions options, Placement placement, Client client) {
+        Run(Path file, RestoreOptions options, Placement placement, RestoreTarget target) {
             this.file = file;
-            this.summary = summary;
             this.options = options;
             this.placement = placement;
-            this.client = client;
-            this.transactions = new Transactions(client);
-            this.rootExists = stat(ZnodePath.ROOT) != null;
+            this.target = target;
+            this.transactions = new Transactions(target.client());
+            this.rootExists = target.stat(ZnodePath.ROOT) != null;
+            this.empty = isEmpty(placement.first());
         }
 
-        RestoreSummary restore() throws IOException {
-            boolean empty = isEmpty(placement.first());
-            if (!options.overwriting()) {
-                refuseExisting(empty);
-            }
-            createAbove();
-            inSteps(false, this::write);
-            if (root != null && (empty || options.overwriting())) {
-                transactions.add(new Change.SetData(ZnodePath.ROOT, root.data()));
+        RestoreSummary restore(BackupSummary summary, List<String> warnings) throws IOException {
+            createAncestors();
+            inBatches(false, this::write);
+            transactions.finish();
+            CounterAdvance counters = new CounterAdvance(target, transactions, options.numbersMax());
+            VersionAdvance versions = new VersionAdvance(target, transactions, options.versionMargin());
+            inBatches(false, batch -> {
+                List<PlacedZnode> written = batch.stream()
+                        .filter(each -> !isReserved(each) && !isQuotaUsage(each))
+                        .toList();
+                counters.raise(written);
+                versions.raise(written);
+            });
+            // Quotas come after all that they count: a full quota would reject even the temporary children.
+            inBatches(true, this::write);
+            // The root's ACL comes last, because it may deny these credentials any further write.
+            if (root != null && options.withAcls()) {
+                transactions.setAcls(List.of(creation(new PlacedZnode(ZnodePath.ROOT, root))));
             }
             transactions.finish();
-            Numbering numbering = new Numbering(transactions, options.numbersMax());
-            inSteps(false, znodes -> number(znodes, numbering));
-            // After all that they would count: a quota that is used up would refuse even what is deleted again at once.
-            inSteps(true, this::write);
-            // Last of all: with it, these credentials may not be allowed to create anything more.
-            if (root != null && options.withAcls() && (empty || options.overwriting())) {
-                transactions.setAcls(List.of(creation(ZnodePath.ROOT, root)));
-            }
-            transactions.finish();
-            return new RestoreSummary(summary, created, overwritten, numbering.notes());
+            List<String> notes = new ArrayList<>(counters.notes());
+            notes.addAll(withoutTtl.messages(
+                    "with a TTL were restored as persistent znodes",
+                    "To keep TTLs, set extendedTypesEnabled=true on the servers."));
+            notes.addAll(reserved.messages("were skipped", "Paths below " + RestorePaths.ROOT + " are reserved."));
+            warnings.addAll(versions.warnings());
+            return new RestoreSummary(summary, created, overwritten, List.copyOf(notes), List.copyOf(warnings));
         }
 
         private boolean isEmpty(String path) {
-            try {
-                return Client.await(client.children(path, null)).names().stream()
-                        .allMatch(name ->
-                                connection.isWholeTree() && path.equals(ZnodePath.ROOT) && name.equals("zookeeper"));
-            } catch (ClientException failure) {
-                if (failure.code() == ErrorCode.NO_NODE) {
-                    return true;
-                }
-                throw failure;
-            }
+            Stat stat = target.stat(path);
+            boolean hasSystemChild = connection.isWholeTree() && path.equals(ZnodePath.ROOT);
+            return stat == null || stat.numChildren() == (hasSystemChild ? 1 : 0);
         }
 
-        private void refuseExisting(boolean empty) throws IOException {
-            List<String> existing = new ArrayList<>();
-            Step look = znodes -> {
-                List<Placed> possible = znodes.stream()
+        void refuseExisting() throws IOException {
+            Findings existing = new Findings();
+            Consumer<List<PlacedZnode>> check = batch -> {
+                List<String> possible = batch.stream()
+                        .filter(each -> !isExistingRoot(each))
                         .filter(each -> !empty
                                 || each.path().equals(placement.first())
                                 || placement.isQuota(each.znode().path()))
+                        .map(PlacedZnode::path)
                         .toList();
-                List<@Nullable Stat> stats = stats(possible);
+                List<@Nullable Stat> stats = target.stats(possible);
                 for (int i = 0; i < stats.size(); i++) {
                     if (stats.get(i) != null) {
-                        existing.add(possible.get(i).path());
+                        existing.add(possible.get(i));
                     }
                 }
             };
-            inSteps(false, look);
-            inSteps(true, look);
-            if (!existing.isEmpty()) {
-                throw new BackupException(
-                        existing.size() + " znodes of the backup exist already, such as "
-                                + String.join(", ", existing.subList(0, Math.min(3, existing.size())))
-                                + ": nothing was written. Restore below another path (--path), or overwrite them (--overwrite).");
+            inBatches(false, check);
+            inBatches(true, check);
+            List<String> refusal = existing.messages(
+                    "of the backup exist already",
+                    "The restore was refused and nothing was written. Restore below another path (--path), or"
+                            + " overwrite them (--overwrite).");
+            if (!refusal.isEmpty()) {
+                throw new BackupException(refusal.get(0));
             }
         }
 
-        /** What stands above the restored znodes is taken from the backup, as far as it has it, and is empty otherwise. */
-        private void createAbove() {
-            String path = placement.first();
-            while (!path.equals(ZnodePath.ROOT) && stat(ZnodePath.parent(path)) == null) {
+        /** Creates the missing ancestors that the backup does not contain. Those that it contains are restored with the subtree. */
+        private void createAncestors() {
+            String first = placement.first();
+            String path = first;
+            while (!path.equals(ZnodePath.ROOT) && target.stat(ZnodePath.parent(path)) == null) {
                 path = ZnodePath.parent(path);
-                missingAbove.add(0, path);
+                missingFromLength = path.length();
             }
-            for (String missing : missingAbove) {
+            for (int end = missingFromLength; end > 0 && end < first.length(); end = first.indexOf('/', end + 1)) {
+                String missing = first.substring(0, end);
                 if (!placement.isInBackup(missing)) {
-                    transactions.add(new Change.Create(missing, null, CreateMode.PERSISTENT, Acl.OPEN_UNSAFE, 0));
+                    transactions.add(new Change.Create(missing, null));
                     created++;
                 }
             }
         }
 
-        private void write(List<Placed> znodes) {
-            List<@Nullable Stat> stats = options.overwriting() ? stats(znodes) : List.of();
-            List<Change.Create> existingBefore = new ArrayList<>();
-            for (int i = 0; i < znodes.size(); i++) {
-                Placed placed = znodes.get(i);
-                Change.Create creation = creation(placed.path(), placed.znode());
+        private void write(List<PlacedZnode> batch) {
+            List<@Nullable Stat> stats = options.overwriting()
+                    ? target.stats(batch.stream().map(PlacedZnode::path).toList())
+                    : List.of();
+            List<Change.Create> newAcls = new ArrayList<>();
+            for (int i = 0; i < batch.size(); i++) {
+                PlacedZnode placed = batch.get(i);
                 Stat existing = options.overwriting() ? stats.get(i) : null;
-                if (existing == null) {
-                    transactions.add(creation);
-                    created++;
+                if (isReserved(placed)) {
+                    reserved.add(placed.path());
+                } else if (isExistingRoot(placed)) {
+                    root = placed.znode();
+                    transactions.add(new Change.SetData(ZnodePath.ROOT, root.data()));
+                } else if (existing == null) {
+                    create(placed);
                 } else if (EphemeralOwner.isSession(existing.ephemeralOwner())) {
-                    throw new BackupException(
-                            placed.path() + " is ephemeral now: it goes with the session of its client,"
-                                    + " and can be restored then");
+                    throw new BackupException(placed.path()
+                            + " exists as an ephemeral znode. Restore it after the session that owns it has ended.");
+                } else if (isQuotaUsage(placed)) {
+                    recount(placed);
+                    overwritten++;
                 } else {
                     transactions.add(
                             new Change.SetData(placed.path(), placed.znode().data()));
-                    existingBefore.add(creation);
+                    newAcls.add(creation(placed));
                     overwritten++;
                 }
             }
             if (options.withAcls()) {
-                transactions.setAcls(existingBefore);
+                transactions.setAcls(newAcls);
             }
             progress.read(created + overwritten);
         }
 
-        private Change.Create creation(String path, SavedZnode znode) {
-            List<Acl> acl = options.withAcls() && !znode.acl().isEmpty() ? znode.acl() : Acl.OPEN_UNSAFE;
-            long owner = znode.owner();
-            if (EphemeralOwner.isTtl(owner)) {
-                long ttlMillis = EphemeralOwner.ttlMillis(owner);
-                return new Change.Create(path, znode.data(), CreateMode.PERSISTENT_WITH_TTL, acl, ttlMillis);
-            }
+        private void create(PlacedZnode placed) {
+            Change.Create plain = creation(placed);
+            long owner = placed.znode().owner();
             CreateMode mode = owner == EphemeralOwner.CONTAINER ? CreateMode.CONTAINER : CreateMode.PERSISTENT;
-            return new Change.Create(path, znode.data(), mode, acl, 0);
-        }
-
-        private void number(List<Placed> znodes, Numbering numbering) {
-            List<Placed> parents = znodes.stream()
-                    .filter(each -> each.znode().nextNumber() > 0)
-                    .toList();
-            List<@Nullable Stat> stats = stats(parents);
-            for (int i = 0; i < parents.size(); i++) {
-                Stat stat = stats.get(i);
-                if (stat != null) {
-                    numbering.goOn(parents.get(i).path(), parents.get(i).znode().nextNumber(), stat);
+            long ttlMillis = 0;
+            if (EphemeralOwner.isTtl(owner)) {
+                if (target.hasTtlZnodes()) {
+                    mode = CreateMode.PERSISTENT_WITH_TTL;
+                    ttlMillis = EphemeralOwner.ttlMillis(owner);
+                } else {
+                    withoutTtl.add(placed.path());
                 }
             }
+            transactions.add(new Change.Create(plain.path(), plain.data(), mode, plain.acl(), ttlMillis));
+            created++;
         }
 
-        /** Goes through the znodes that are restored, but for a root that is there already. */
-        private void inSteps(boolean quotas, Step step) throws IOException {
+        private Change.Create creation(PlacedZnode placed) {
+            SavedZnode znode = placed.znode();
+            List<Acl> acl = options.withAcls() && !znode.acl().isEmpty() ? znode.acl() : Acl.OPEN_UNSAFE;
+            return new Change.Create(placed.path(), znode.data(), CreateMode.PERSISTENT, acl, 0);
+        }
+
+        /** Servers count a quota's usage when its usage znode is created, and only adjust it afterwards. */
+        private void recount(PlacedZnode usage) {
+            List<Acl> acl = options.withAcls()
+                    ? creation(usage).acl()
+                    : Client.await(target.client().accessList(usage.path())).entries();
+            transactions.addTogether(
+                    new Change.Delete(usage.path()),
+                    new Change.Create(usage.path(), usage.znode().data(), CreateMode.PERSISTENT, acl, 0));
+        }
+
+        private boolean isQuotaUsage(PlacedZnode placed) {
+            return placed.path().endsWith(QUOTA_USAGE)
+                    && target.absolute(placed.path()).startsWith(ZnodePath.QUOTA + "/");
+        }
+
+        private boolean isReserved(PlacedZnode placed) {
+            return RestorePaths.isReserved(target.absolute(placed.path()));
+        }
+
+        private boolean isExistingRoot(PlacedZnode placed) {
+            return rootExists && placed.path().equals(ZnodePath.ROOT);
+        }
+
+        /** Reads the file and passes on either the quotas or all other znodes that are restored. */
+        private void inBatches(boolean quotas, Consumer<List<PlacedZnode>> step) throws IOException {
             try (BackupReader reader = BackupReader.open(file)) {
-                List<Placed> next = new ArrayList<>();
+                List<PlacedZnode> batch = new ArrayList<>();
                 long bytes = 0;
                 for (SavedZnode znode = reader.next(); znode != null; znode = reader.next()) {
                     String path = pathOf(znode.path());
                     if (path == null || placement.isQuota(znode.path()) != quotas) {
                         continue;
                     }
-                    if (rootExists && path.equals(ZnodePath.ROOT)) {
-                        root = znode;
+                    PlacedZnode placed = new PlacedZnode(path, znode);
+                    if (isExistingRoot(placed) && !empty && !options.overwriting()) {
                         continue;
                     }
-                    next.add(new Placed(path, znode));
-                    bytes += znode.dataBytes();
-                    if (next.size() >= LOOKS_MAX || bytes >= LOOKS_BYTES_MAX) {
-                        step.take(next);
-                        next = new ArrayList<>();
+                    batch.add(placed);
+                    bytes += znode.size() + path.length();
+                    if (batch.size() >= BATCH_ZNODES_MAX || bytes >= BATCH_BYTES_MAX) {
+                        step.accept(batch);
+                        batch = new ArrayList<>();
                         bytes = 0;
                     }
                 }
-                step.take(next);
+                step.accept(batch);
             }
         }
 
         private @Nullable String pathOf(String path) {
             String above = placement.above(path);
-            return above != null && missingAbove.contains(above) ? above : placement.of(path);
-        }
-
-        private @Nullable Stat stat(String path) {
-            return awaitStat(client.stat(path, null));
-        }
-
-        private List<@Nullable Stat> stats(List<Placed> znodes) {
-            List<CompletableFuture<Stat>> asked =
-                    znodes.stream().map(each -> client.stat(each.path(), null)).toList();
-            List<@Nullable Stat> stats = new ArrayList<>();
-            asked.forEach(each -> stats.add(awaitStat(each)));
-            return stats;
-        }
-
-        private static @Nullable Stat awaitStat(CompletableFuture<Stat> asked) {
-            try {
-                return Client.await(asked);
-            } catch (ClientException failure) {
-                if (failure.code() == ErrorCode.NO_NODE) {
-                    return null;
-                }
-                throw failure;
-            }
+            return above != null && above.length() >= missingFromLength ? above : placement.of(path);
         }
     }
 }

@@ -3,13 +3,42 @@ package io.zookit.backup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a restoration does.
+ * Options of a restore.
  *
- * @param place the path that the top of the backup gets; {@code null} for the one it had
- * @param only the one znode of the backup that is restored with all below it; {@code null} for everything
- * @param withAcls whether znodes get the ACLs of the backup; otherwise everyone may do everything with them
- * @param overwriting whether znodes that exist get the data and ACLs of the backup; otherwise they prevent the restoration
- * @param numbersMax how many writes may be spent on numbers of sequential znodes
+ * @param place the path that the top of the backup is restored to; {@code null} for its original path
+ * @param only the root of the one subtree to restore; {@code null} for everything
+ * @param withAcls whether znodes get the ACLs of the backup; otherwise new znodes are open to everyone
+ * @param overwriting whether existing znodes get the data and ACLs of the backup; otherwise they prevent the restore
+ * @param numbersMax the number of children that may be created and deleted to raise sequence counters on servers that cannot set them
+ * @param epochMargin how far above the backup's epoch the target continues; 0 leaves its epoch unchanged. With {@code null} the margin is
+ *     {@link #EPOCH_MARGIN}, and an ensemble that holds data and is already ahead of the backup is left unchanged.
+ * @param versionMargin the amount added to the data version of each znode that was ever modified
  */
 public record RestoreOptions(
-        @Nullable String place, @Nullable String only, boolean withAcls, boolean overwriting, long numbersMax) {}
+        @Nullable String place,
+        @Nullable String only,
+        boolean withAcls,
+        boolean overwriting,
+        long numbersMax,
+        @Nullable Integer epochMargin,
+        int versionMargin) {
+    /** The default epoch margin. */
+    public static final int EPOCH_MARGIN = 1_000;
+    /** The default version margin. */
+    public static final int VERSION_MARGIN = 1_000_000;
+
+    /**
+     * @throws IllegalArgumentException if a margin is negative
+     */
+    public RestoreOptions {
+        if ((epochMargin != null && epochMargin < 0) || versionMargin < 0) {
+            throw new IllegalArgumentException("--epoch-margin and --version-margin must not be negative");
+        }
+    }
+
+    /** Creates options with the default margins. */
+    public RestoreOptions(
+            @Nullable String place, @Nullable String only, boolean withAcls, boolean overwriting, long numbersMax) {
+        this(place, only, withAcls, overwriting, numbersMax, null, VERSION_MARGIN);
+    }
+}

@@ -3,11 +3,13 @@ package io.zookit.backup;
 import java.util.List;
 
 /**
- * What a restoration has done.
+ * The result of a restore.
  *
- * @param backup what is in the file
- * @param created how many znodes are new
- * @param overwritten how many existed and have the data of the backup now
- * @param notes what is not as in the backup
+ * @param backup the contents of the file
+ * @param created the number of znodes created
+ * @param overwritten the number of existing znodes that were overwritten
+ * @param notes differences between the restored znodes and the backup
+ * @param warnings reasons why zxids or data versions of the original ensemble may repeat
  */
-public record RestoreSummary(BackupSummary backup, long created, long overwritten, List<String> notes) {}
+public record RestoreSummary(
+        BackupSummary backup, long created, long overwritten, List<String> notes, List<String> warnings) {}

@@ -9,16 +9,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A znode in a backup.
  *
- * @param data {@code null} when it was created without
- * @param owner its kind, as {@link io.zookit.model.EphemeralOwner} tells them apart; never a session
- * @param nextNumber what the name of its next sequential child ends with
+ * @param data {@code null} if the znode has none
+ * @param owner the node type, encoded as in {@link io.zookit.model.EphemeralOwner}; never a session
+ * @param nextNumber the sequence counter: the suffix of the next sequential child
+ * @param version the data version; 0 if the file has no versions
  */
 @SuppressWarnings("ArrayRecordComponent")
-record SavedZnode(String path, byte @Nullable [] data, List<Acl> acl, long owner, int nextNumber) {
+record SavedZnode(String path, byte @Nullable [] data, List<Acl> acl, long owner, int nextNumber, int version) {
     private static final int SMALL_BYTES = 128;
 
     int dataBytes() {
         return data == null ? 0 : data.length;
+    }
+
+    /** Returns the approximate size in memory. */
+    long size() {
+        long size = (long) SMALL_BYTES + path.length() + dataBytes();
+        for (Acl entry : acl) {
+            size += SMALL_BYTES + entry.id().scheme().length() + entry.id().id().length();
+        }
+        return size;
     }
 
     byte[] toBytes() {
@@ -28,16 +38,13 @@ record SavedZnode(String path, byte @Nullable [] data, List<Acl> acl, long owner
         writer.writeAcls(acl);
         writer.writeLong(owner);
         writer.writeInt(nextNumber);
+        writer.writeInt(version);
         return writer.toByteArray();
     }
 
-    static SavedZnode of(byte[] bytes) {
-        JuteReader reader = JuteReader.of(bytes);
+    /** Reads the fields that follow the data. */
+    static SavedZnode read(String path, byte @Nullable [] data, JuteReader rest, boolean withVersion) {
         return new SavedZnode(
-                reader.readRequiredString(),
-                reader.readBuffer(),
-                reader.readAcls(),
-                reader.readLong(),
-                reader.readInt());
+                path, data, rest.readAcls(), rest.readLong(), rest.readInt(), withVersion ? rest.readInt() : 0);
     }
 }

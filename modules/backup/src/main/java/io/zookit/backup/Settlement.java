@@ -22,25 +22,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a zxid at which every znode is known, while clients go on writing.
+ * Finds a zxid at which every znode is known, while clients keep writing.
  *
- * <p>It reads what has changed, in rounds. All reads of a round are one request, which a server answers as of one zxid. What has changed
- * by then and was not asked for in that round is missing at that zxid. Later rounds ask for it: a znode whose last change is not after that
- * zxid is still as it was then. Once nothing is missing any more, the zxid has been found ({@link Moment}). Znodes that change all the time
- * are asked for in each round, and so are never missing.
+ * <p>Changed znodes are reread in rounds. Each round is one multiRead, which the server answers as of one zxid. Znodes that had changed by then but
+ * were not in that round are missing at that zxid. A later round supplies them if their last change is not after it. The first zxid with nothing
+ * missing is the result ({@link Moment}). Frequently changing znodes are read in every round, so they are never missing.
  *
- * <p>A znode that is deleted before it can be read is lost for all zxids at which it existed. So several rounds are on their way at a time,
- * spread evenly: a change is asked for soon after its event has come, and there are more zxids to try.
+ * <p>A znode that is deleted before it is read invalidates every zxid at which it existed. Several evenly spaced rounds are therefore in flight, so
+ * that a change is read soon after its event and there are more candidates.
  */
 final class Settlement {
     private static final int ASKED_MAX = 1_000;
-    /** Bounds the answer of a round. */
+    /** Bounds the size of a round's response. */
     private static final long ASKED_BYTES_MAX = 16 * 1024 * 1024;
-    /** Rounds on their way at a time. */
+    /** The number of rounds in flight. */
     private static final int UNDER_WAY_MAX = 8;
-    /** Zxids that are tried at a time. */
+    /** The number of candidate zxids. */
     private static final int MOMENTS_MAX = 2 * UNDER_WAY_MAX;
-    /** A round takes as long as a request, and {@link #UNDER_WAY_MAX} of them are on their way: these are many seconds. */
+    /** With {@link #UNDER_WAY_MAX} rounds in flight, this amounts to many seconds. */
     private static final int ROUNDS_MAX = 100_000;
 
     private final Source source;
@@ -53,16 +52,16 @@ final class Settlement {
     private int rounds;
     private int underWay;
     private long bytesUnderWay;
-    /** What a round on its way will show. */
+    /** The paths that the rounds in flight will return. */
     private final Set<String> asked = new HashSet<>();
 
     private long events;
     private long eventsAtLastRound;
-    /** How many events came while a round was on its way. */
+    /** The number of events that arrived during the last round. */
     private long eventsPerRound;
 
     /**
-     * @param found hears of the zxid; the changed znodes stand still then
+     * @param found receives the result; {@link ChangedZnodes} is paused at that point
      */
     Settlement(Source source, ChangedZnodes changed, Readings readings, String top, Consumer<Moment> found) {
         this.source = source;
@@ -78,7 +77,7 @@ final class Settlement {
         ask();
     }
 
-    /** An event has come, and {@link ChangedZnodes} has heard of it. */
+    /** Handles an event that {@link ChangedZnodes} has already received. */
     void event(String path) {
         if (searching) {
             events++;
@@ -96,14 +95,14 @@ final class Settlement {
     private void ask() {
         if (++rounds > ROUNDS_MAX) {
             throw new BackupException(
-                    "Znodes are created and deleted faster than they can be read from here, so there is no zxid at"
-                            + " which all are known. Take the backup from a machine that is nearer to the servers, or at a quieter time.");
+                    "Znodes are created and deleted faster than they can be read, so no consistent zxid was"
+                            + " found. Run the backup closer to the servers, or under lower write load.");
         }
         Set<String> asking = new LinkedHashSet<>();
         long bytes = add(changed.unread(), asked, 0, asking);
         long all = add(changed.busy(), Set.of(), bytes, asking);
         asked.addAll(asking);
-        // For the zxid alone, when nothing has changed.
+        // If nothing has changed, read the top just to get a zxid.
         List<String> paths = asking.isEmpty() ? List.of(top) : List.copyOf(asking);
         Map<String, AccessList> lists = new HashMap<>();
         for (String path : paths) {
@@ -130,14 +129,17 @@ final class Settlement {
         });
     }
 
-    /** Adds paths, but for some, as long as there is room; returns how long the data of all will be. */
+    /** Adds the paths that are not excluded until the round is full, and returns its estimated data size. */
     private long add(Collection<String> paths, Set<String> without, long bytes, Set<String> asking) {
         long sum = bytes;
+        long pathChars = asking.stream().mapToLong(String::length).sum();
         for (String path : paths) {
             if (!without.contains(path) && !asking.contains(path)) {
                 Entry entry = changed.find(path);
                 long more = entry == null ? 0 : entry.likelyBytes();
-                if (asking.size() >= ASKED_MAX || (sum + more > ASKED_BYTES_MAX && !asking.isEmpty())) {
+                pathChars += path.length();
+                boolean tooLong = sum + more > ASKED_BYTES_MAX || pathChars > Source.TOGETHER_PATH_CHARS_MAX;
+                if (asking.size() >= ASKED_MAX || (tooLong && !asking.isEmpty())) {
                     return sum;
                 }
                 sum += more;
@@ -205,8 +207,8 @@ final class Settlement {
         }
         Reading reading = Reading.of(path, data, acl);
         long offset = readings.addLater(reading);
-        // An ACL that was not known before counts for earlier moments only if it has never changed: there are no events
-        // for them.
+        // ACL changes trigger no event, so a newly read ACL is valid for earlier
+        // zxids only if it has never changed.
         boolean aclIsOld = known != null || data.stat().aversion() == 0;
         for (Moment moment : changed.moments()) {
             if (moment.misses(path)) {
@@ -222,7 +224,7 @@ final class Settlement {
         changed.present(reading, offset);
     }
 
-    /** Znodes that were asked for together, and what came of it. */
+    /** The paths of one round and its responses. */
     private record Round(List<String> asked, Map<String, AccessList> lists, DataTogether answer) {
         @Nullable
         Data data(int index) {
@@ -230,7 +232,7 @@ final class Settlement {
             return part.error() == ErrorCode.OK ? part.data() : null;
         }
 
-        /** The ACL that was read just before, if it is the one of this moment. */
+        /** Returns the ACL that was read just before the round, if it matches the stat. */
         @Nullable
         List<Acl> acl(String path, Stat stat) {
             AccessList list = lists.get(path);

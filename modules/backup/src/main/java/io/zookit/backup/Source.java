@@ -8,15 +8,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup asks a server. All answers come on one thread, in the order of the questions, and between them the events of the
- * recursive watch, each before any answer that shows its change. A question that fails for another reason than that the znode is not
- * there has no answer: the source ends the backup.
+ * The requests that a backup sends. Responses arrive on one thread in request order, and each watch event precedes any response that reflects
+ * its change. A request that fails with anything but NO_NODE has no response: the source ends the backup.
  */
 interface Source {
-    /** Takes an answer. */
+    /** The total path length of a {@link #together} request with several paths. In UTF-8 it stays below the default jute.maxbuffer. */
+    int TOGETHER_PATH_CHARS_MAX = 256 * 1024;
+    /** No more requests are sent while the paths of pending ones have this total length. */
+    int PENDING_PATH_CHARS_MAX = 1024 * 1024;
+
+    /** Receives a response. */
     interface Answer<T> {
         /**
-         * @param value {@code null} when there is no such znode
+         * @param value {@code null} if the znode does not exist
          */
         void take(@Nullable T value);
     }
@@ -27,6 +31,6 @@ interface Source {
 
     void stat(String path, Answer<Stat> answer);
 
-    /** The data of several znodes at one moment. The only error of a part is that there is no such znode. */
+    /** Reads several znodes as of one zxid. A part can fail only with NO_NODE. */
     void together(List<String> paths, Answer<DataTogether> answer);
 }

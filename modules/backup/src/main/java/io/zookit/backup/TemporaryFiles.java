@@ -6,27 +6,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Files beside a target, on the same disk, which only their owner may read: they hold what the target will hold. */
+/** Creates temporary files in a target's directory. They hold znode data, so only their owner can read them. */
 final class TemporaryFiles {
     private static final String SUFFIX = ".part";
 
     private TemporaryFiles() {}
 
-    /** A new file, which goes with the process if nothing else removes it. */
+    /** Creates a file that is deleted on exit at the latest. */
     static Path beside(Path target) throws IOException {
         Path directory = directoryOf(target);
         if (!Files.isDirectory(directory)) {
-            throw new BackupException(directory + " is no directory: " + target + " cannot be written");
+            throw new BackupException(directory + " is not a directory: " + target + " cannot be written");
         }
         Path file = Files.createTempFile(directory, target.getFileName() + ".", SUFFIX);
         file.toFile().deleteOnExit();
         return file;
     }
 
-    /** Makes the name of a file as durable as the file. */
+    /** Syncs a file's directory entry. */
     static void forceDirectory(Path target) throws IOException {
         Path path = directoryOf(target);
-        // Elsewhere a directory cannot be opened.
+        // Other file systems cannot open a directory.
         if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
                 directory.force(true);
@@ -37,7 +37,7 @@ final class TemporaryFiles {
     private static Path directoryOf(Path target) {
         Path parent = target.toAbsolutePath().getParent();
         if (parent == null) {
-            throw new BackupException(target + " is no name of a file");
+            throw new BackupException(target + " is not a file name");
         }
         return parent;
     }

@@ -14,17 +14,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes changes in order, many in one transaction and several transactions at a time. No request comes near the limit that servers have for
- * one, a megabyte by default.
- */
+/** Sends changes in order, batched into pipelined multis that stay well below the server's default request limit of 1 MB. */
 final class Transactions {
     private static final int CHANGES_MAX = 500;
     private static final int BYTES_MAX = 256 * 1024;
     private static final int UNANSWERED_MAX = 8;
-    /** A change of so many bytes goes alone, and a znode comes without its data at first: with its ACL it could be too long. */
-    private static final int ALONE_BYTES = 1_000_000;
-    /** What a change has beside its path and data, and an entry of an ACL beside its texts. */
+    /** A larger change is sent alone. A create is split into create and setData, because its ACL could push it over the limit. */
+    static final int ALONE_BYTES = 1_000_000;
+    /** The estimated overhead of a change, and of an ACL entry. */
     private static final int OTHER_BYTES = 64;
 
     private record Sent(List<Change> changes, CompletableFuture<?> answer) {}
@@ -45,24 +42,35 @@ final class Transactions {
             addAlone(change);
             return;
         }
-        if (next.size() >= CHANGES_MAX || (bytes + size > BYTES_MAX && !next.isEmpty())) {
+        addTogether(change);
+    }
+
+    /** Adds changes that must be in the same transaction. */
+    void addTogether(Change... changes) {
+        int size = 0;
+        for (Change change : changes) {
+            size += size(change);
+        }
+        if (next.size() + changes.length > CHANGES_MAX || bytes + size > BYTES_MAX) {
             send();
         }
-        next.add(change);
+        next.addAll(List.of(changes));
         bytes += size;
     }
 
     private void addAlone(Change change) {
-        if (change instanceof Change.Create create) {
-            add(new Change.Create(create.path(), null, create.mode(), create.acl(), create.ttlMillis()));
+        if (change instanceof Change.Create create && create.data() != null) {
+            addTogether(new Change.Create(create.path(), null, create.mode(), create.acl(), create.ttlMillis()));
             add(new Change.SetData(create.path(), create.data()));
         } else if (change instanceof Change.SetData set) {
             send();
             send(List.of(change), client.set(set.path(), set.data(), Client.ANY_VERSION));
+        } else {
+            addTogether(change);
         }
     }
 
-    /** Gives znodes the ACLs of creations, after all changes so far. No transaction can hold that, so these are many requests at a time. */
+    /** Sets the ACLs of these creations after all earlier changes. A multi cannot contain setACL, so the requests are pipelined. */
     void setAcls(List<Change.Create> like) {
         send();
         List<Sent> sent = new ArrayList<>();
@@ -73,7 +81,7 @@ final class Transactions {
         sent.forEach(this::await);
     }
 
-    /** Sends what is left and waits for all answers. */
+    /** Sends the remaining changes and waits for all responses. */
     void finish() {
         send();
         while (!unanswered.isEmpty()) {
@@ -111,25 +119,22 @@ final class Transactions {
         }
     }
 
-    /** What a refusal means to the user, and how far the restoration has come. */
+    /** Describes a rejected change and how far the restore got. */
     BackupException refused(String path, ErrorCode code) {
         String why =
                 switch (code) {
-                    case NODE_EXISTS -> "it exists: another client has created it meanwhile";
-                    case NO_AUTH -> "these credentials may not write it; the superuser's may";
+                    case NODE_EXISTS -> "another client created it during the restore";
+                    case NO_NODE -> "the znode or its parent does not exist";
+                    case NO_AUTH -> "permission denied; use the superuser's credentials";
                     case INVALID_ACL ->
-                        "the server refuses its ACL, as it does for a scheme that it does not know; --no-acl leaves"
-                                + " ACLs out";
-                    case UNIMPLEMENTED ->
-                        "the server has no znodes of this kind; for those with a time to live, Apache ZooKeeper needs"
-                                + " zookeeper.extendedTypesEnabled=true";
+                        "the server rejected its ACL, possibly because of an unknown scheme; --no-acl omits ACLs";
+                    case UNIMPLEMENTED -> "the server does not support this node type";
                     case CONNECTION_LOSS ->
-                        "the connection was lost; a server ends it, too, when a request is longer than its"
-                                + " jute.maxbuffer";
+                        "the connection was lost, possibly because the request exceeded the server's jute.maxbuffer";
                     default -> code.toString();
                 };
         return new BackupException(path + " was not restored: " + why + ". " + done
-                + " changes were made before and stay; with --overwrite the restoration can be done again.");
+                + " earlier changes remain in place. Run the restore again with --overwrite.");
     }
 
     private static int size(Change change) {
@@ -145,7 +150,7 @@ final class Transactions {
         return change instanceof Change.SetData set ? size + length(set.data()) : size;
     }
 
-    /** The names of certificates are long, and some letters take several bytes. */
+    /** Returns the encoded length, which may exceed the number of characters. */
     private static int length(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }

@@ -14,53 +14,77 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first reading of a tree: every znode once, a parent before its children, many questions at a time. What is in memory is bounded by
- * the data that is on its way and by the names of the children of a few znodes.
+ * The initial scan: reads every znode once, parents first, with pipelined requests. Memory is bounded by the pending requests and the child names
+ * of a few znodes.
  */
 final class TreeReading {
     private static final int QUESTIONS_MAX = 1_000;
     private static final long DATA_BYTES_MAX = 16 * 1024 * 1024;
-    /** Znodes whose data is asked for in one request, and how much it may be: a request for each would take several times as long. */
+    /** The number of znodes read in one multiRead; individual requests would take several times as long. */
     private static final int TOGETHER_MAX = 100;
 
     private static final long TOGETHER_BYTES_MAX = 1024 * 1024;
-    /** Lists of children that are asked for at a time. */
+    /** The number of pending getChildren requests. */
     private static final int LISTS_MAX = 50;
-    /** So many znodes may wait for their list of children before no more znodes are read. */
+    /** No more znodes are read while this many wait to be listed. */
     private static final int PARENTS_MAX = 1_000;
 
-    /** Hears what was found. */
+    /** Receives the results. */
     interface Found {
         void znode(Reading reading);
 
-        /** There is no such znode any more, or it is ephemeral. */
+        /** The znode no longer exists, or is ephemeral. */
         void nothing(String path);
 
         void end();
     }
 
-    /** The children of a znode that were not read yet. */
-    private record Names(String parent, Iterator<String> left) {}
+    /** A path as a link to its parent, so that paths waiting to be read share their prefixes. */
+    private static final class Link {
+        private final @Nullable Link parent;
+        /** The whole path if there is no parent. */
+        private final String name;
 
-    private record Sized(String path, AccessList list) {}
+        Link(@Nullable Link parent, String name) {
+            this.parent = parent;
+            this.name = name;
+        }
+
+        String path() {
+            Deque<String> components = new ArrayDeque<>();
+            Link link = this;
+            for (; link.parent != null; link = link.parent) {
+                components.push(link.name);
+            }
+            return components.isEmpty() ? link.name : ZnodePath.child(link.name, String.join("/", components));
+        }
+    }
+
+    /** The children of a znode that have not been read yet. */
+    private record Names(Link parent, Iterator<String> left) {}
+
+    /** A znode whose ACL and data length are known. */
+    private record Sized(Link link, String path, AccessList list) {}
 
     private final Source source;
     private final Set<String> leftOut;
     private final Found found;
 
     private final Deque<Names> names = new ArrayDeque<>();
-    private final Deque<String> parents = new ArrayDeque<>();
-    private final Deque<String> again = new ArrayDeque<>();
-    /** Znodes of which only the data is missing. */
+    private final Deque<Link> parents = new ArrayDeque<>();
+    private final Deque<Link> again = new ArrayDeque<>();
+    /** Znodes whose data has yet to be read. */
     private final Deque<Sized> waiting = new ArrayDeque<>();
 
     private int questions;
     private int accessLists;
     private int lists;
     private long dataBytes;
+    /** The total path length of pending requests and of {@link #waiting}. */
+    private long pathChars;
 
     /**
-     * @param leftOut paths that are not read, nor what is below them
+     * @param leftOut the roots of subtrees to skip
      */
     TreeReading(Source source, Set<String> leftOut, Found found) {
         this.source = source;
@@ -69,7 +93,7 @@ final class TreeReading {
     }
 
     void begin(String top) {
-        again.add(top);
+        again.add(new Link(null, top));
         goOn();
     }
 
@@ -78,10 +102,12 @@ final class TreeReading {
                 && (waiting.size() >= TOGETHER_MAX || (accessLists == 0 && !waiting.isEmpty()))) {
             askData();
         }
-        while (questions < QUESTIONS_MAX && waiting.size() < TOGETHER_MAX) {
-            String path = nextPath();
-            if (path != null) {
-                askAccessList(path);
+        while (questions < QUESTIONS_MAX
+                && waiting.size() < TOGETHER_MAX
+                && pathChars < Source.PENDING_PATH_CHARS_MAX) {
+            Link link = next();
+            if (link != null) {
+                askAccessList(link);
             } else if (!parents.isEmpty() && lists < LISTS_MAX) {
                 askChildren(parents.pop());
             } else {
@@ -93,21 +119,18 @@ final class TreeReading {
         }
     }
 
-    private @Nullable String nextPath() {
+    private @Nullable Link next() {
         if (!again.isEmpty()) {
             return again.pop();
         }
-        // So long as the lists of many znodes are missing, further znodes would only make more of them.
+        // Reading more znodes would only lengthen the backlog of listings.
         if (parents.size() >= PARENTS_MAX) {
             return null;
         }
         while (!names.isEmpty()) {
             Names last = names.peek();
             if (last.left().hasNext()) {
-                String path = ZnodePath.child(last.parent(), last.left().next());
-                if (!leftOut.contains(path)) {
-                    return path;
-                }
+                return new Link(last.parent(), last.left().next());
             } else {
                 names.pop();
             }
@@ -115,17 +138,23 @@ final class TreeReading {
         return null;
     }
 
-    /** The ACL comes first: with it comes the length of the data. */
-    private void askAccessList(String path) {
+    /** The ACL is read first, because its stat provides the data length. */
+    private void askAccessList(Link link) {
+        String path = link.path();
+        if (link.parent != null && leftOut.contains(path)) {
+            return;
+        }
+        pathChars += path.length();
         questions++;
         accessLists++;
         source.accessList(path, list -> {
             questions--;
             accessLists--;
             if (list == null || EphemeralOwner.isSession(list.stat().ephemeralOwner())) {
+                pathChars -= path.length();
                 found.nothing(path);
             } else {
-                waiting.add(new Sized(path, list));
+                waiting.add(new Sized(link, path, list));
             }
             goOn();
         });
@@ -134,7 +163,12 @@ final class TreeReading {
     private void askData() {
         List<Sized> asked = new ArrayList<>();
         long bytes = 0;
+        long chars = 0;
         while (!waiting.isEmpty() && asked.size() < TOGETHER_MAX && bytes < TOGETHER_BYTES_MAX) {
+            chars += waiting.element().path().length();
+            if (chars > Source.TOGETHER_PATH_CHARS_MAX && !asked.isEmpty()) {
+                break;
+            }
             Sized next = waiting.remove();
             bytes += next.list().stat().dataLength();
             asked.add(next);
@@ -154,6 +188,7 @@ final class TreeReading {
 
     private void take(Sized sized, @Nullable Data data) {
         String path = sized.path();
+        pathChars -= path.length();
         if (data == null) {
             found.nothing(path);
             return;
@@ -161,24 +196,27 @@ final class TreeReading {
         Stat before = sized.list().stat();
         Stat stat = data.stat();
         if (before.czxid() != stat.czxid() || before.aversion() != stat.aversion()) {
-            // The ACL is not the one of this moment any more.
-            again.add(path);
+            // The ACL that was read is out of date.
+            again.add(sized.link());
             return;
         }
         found.znode(Reading.of(path, data, sized.list().entries()));
         if (stat.numChildren() > 0) {
-            parents.push(path);
+            parents.push(sized.link());
         }
     }
 
-    private void askChildren(String path) {
+    private void askChildren(Link link) {
+        String path = link.path();
+        pathChars += path.length();
         questions++;
         lists++;
         source.children(path, children -> {
             questions--;
             lists--;
+            pathChars -= path.length();
             if (children != null) {
-                names.push(new Names(path, children.names().iterator()));
+                names.push(new Names(link, children.names().iterator()));
             }
             goOn();
         });

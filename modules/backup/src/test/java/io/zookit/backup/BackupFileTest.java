@@ -12,13 +12,17 @@ import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The file of a backup: what goes in comes out, and nothing else is taken for it. */
 class BackupFileTest {
     private static final List<SavedZnode> ZNODES = List.of(
-            new SavedZnode("/", new byte[0], Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, 2),
-            new SavedZnode("/none", null, Acl.READ_UNSAFE, EphemeralOwner.CONTAINER, 0),
+            new SavedZnode("/", new byte[0], Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, 2, 0),
+            new SavedZnode("/none", null, Acl.READ_UNSAFE, EphemeralOwner.CONTAINER, 0, -5),
             new SavedZnode(
                     "/n\u00e4me",
                     new byte[] {1, 2, 3},
                     List.of(new Acl(Permissions.ALL, new Id("digest", "user:hash"))),
                     EphemeralOwner.ofTtl(5000),
-                    7));
+                    7,
+                    41));
 
     @TempDir
     Path directory = Path.of("");
@@ -64,6 +69,7 @@ class BackupFileTest {
                 assertEquals(expected.acl(), read.acl());
                 assertEquals(expected.owner(), read.owner());
                 assertEquals(expected.nextNumber(), read.nextNumber());
+                assertEquals(expected.version(), read.version());
             }
             assertNull(reader.next());
         }
@@ -97,6 +103,61 @@ class BackupFileTest {
         assertTrue(String.valueOf(refused.getMessage()).startsWith(file + ": "), refused.getMessage());
         // The tools know it for a backup all the same, unless only the beginning of its first word is left.
         assertTrue(Files.size(file) > 0 && Files.size(file) < 8 || BackupReader.mayBeBackup(file), what);
+    }
+
+    @Test
+    void aPathThatIsInvalidOrOutsideTheTopIsRefused() throws IOException {
+        for (String path : List.of("-prod/planted", "/app-prod/planted", "/", "/app/../etc", "/app/a\nb", "")) {
+            try (BackupWriter writer = new BackupWriter(file, new Header(1, 1, "host", "/app"))) {
+                writer.write(new SavedZnode(path, null, Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, 0, 0));
+                writer.finish();
+            }
+            assertRefused(path);
+        }
+    }
+
+    @Test
+    void aWrongLengthIsRefusedEvenWithACorrectChecksum() throws IOException {
+        byte[] header = new Header(1, 1, "host", "/").toBytes();
+        byte[] record = ZNODES.get(0).toBytes();
+        byte[] znodes = ByteBuffer.allocate(record.length + 24)
+                .putInt(record.length)
+                .put(record)
+                .putInt(BackupFormat.NO_MORE)
+                .putLong(1)
+                .putLong(0)
+                .array();
+        writeRaw(header.length, header, znodes);
+        assertEquals(1, BackupReader.verify(file).znodes());
+
+        for (int length : new int[] {Integer.MAX_VALUE, 1 << 30, 1 << 25, 1 << 20, 2, -2, Integer.MIN_VALUE}) {
+            writeRaw(length, header, znodes);
+            assertRefused("header length " + length);
+            // The lengths of the record, its path and its data.
+            for (int offset : new int[] {0, 4, 9}) {
+                writeRaw(
+                        header.length,
+                        header,
+                        ByteBuffer.wrap(znodes.clone()).putInt(offset, length).array());
+                assertRefused("length " + length + " at " + offset);
+            }
+        }
+    }
+
+    private void writeRaw(int headerLength, byte[] header, byte[] znodes) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(BackupFormat.beginMark());
+        bytes.write(ByteBuffer.allocate(8)
+                .putInt(BackupFormat.VERSION)
+                .putInt(headerLength)
+                .array());
+        bytes.write(header);
+        try (OutputStream compressed = new DeflaterOutputStream(bytes)) {
+            compressed.write(znodes);
+        }
+        bytes.write(BackupFormat.endMark());
+        bytes.write(BackupFormat.checksum().digest(bytes.toByteArray()));
+        Files.write(file, bytes.toByteArray());
     }
 
     @Test

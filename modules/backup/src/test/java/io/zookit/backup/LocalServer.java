@@ -10,10 +10,15 @@ final class LocalServer implements AutoCloseable {
     private final ZookitServer server;
 
     LocalServer(Path directory) {
+        this(directory, false);
+    }
+
+    LocalServer(Path directory, boolean withTtl) {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
                 .set("admin.enableServer", "false")
+                .set("extendedTypesEnabled", Boolean.toString(withTtl))
                 .set("enforceQuota", "true")
                 .set("plugin.transport", "selector")
                 .set("plugin.storage", "memory")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of one server, restored to another one. */
 class RestoreTest {
-    private static final BackupProgress SILENT = new BackupProgress() {
+    static final BackupProgress SILENT = new BackupProgress() {
         @Override
         public void read(long znodes) {}
 

@@ -42,19 +42,18 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--path",
             paramLabel = "PATH",
-            description = "Where the top of the backup goes. Without it, everything goes where it was.")
+            description = "Restore the top of the backup to this path instead of its original one.")
     private @Nullable String path;
 
-    @Option(names = "--only", paramLabel = "PATH", description = "Only this znode of the backup and all below it.")
+    @Option(names = "--only", paramLabel = "PATH", description = "Restore only this subtree of the backup.")
     private @Nullable String only;
 
-    @Option(names = "--no-acl", description = "Everyone may do everything with what is restored.")
+    @Option(names = "--no-acl", description = "Omit ACLs: new znodes are open to everyone.")
     private boolean withoutAcls;
 
     @Option(
             names = "--overwrite",
-            description =
-                    "Znodes that exist get the data and ACLs of the backup. Those that the backup does not have stay.")
+            description = "Replace the data and ACLs of existing znodes. Znodes that are not in the backup are kept.")
     private boolean overwriting;
 
     @Option(
@@ -62,9 +61,24 @@ final class RestoreCommand implements Callable<Integer> {
             paramLabel = "COUNT",
             defaultValue = "1000000",
             description =
-                    "How many children may be created and deleted so that sequential znodes go on with the numbers of the"
-                            + " backup (default: ${DEFAULT-VALUE}).")
+                    "On servers that cannot set sequence counters, create and delete at most this many children to"
+                            + " raise them (default: ${DEFAULT-VALUE}).")
     private long numbers;
+
+    @Option(
+            names = "--epoch-margin",
+            paramLabel = "COUNT",
+            description = "Continue this many epochs above the backup, so that fencing tokens keep increasing; 0 leaves"
+                    + " the epoch unchanged (default: " + RestoreOptions.EPOCH_MARGIN
+                    + ", unless the ensemble holds data and is ahead of the backup).")
+    private @Nullable Integer epochMargin;
+
+    @Option(
+            names = "--version-margin",
+            paramLabel = "COUNT",
+            description =
+                    "Add this to the data version of each znode that was ever modified (default: ${DEFAULT-VALUE}).")
+    private int versionMargin = RestoreOptions.VERSION_MARGIN;
 
     @Override
     public Integer call() {
@@ -72,10 +86,15 @@ final class RestoreCommand implements Callable<Integer> {
         CommandLine line = Console.require(spec).commandLine();
         PrintWriter out = line.getOut();
         TerminalProgress progress = new TerminalProgress(line.getErr(), tools.properties(), "znodes written");
+        RestoreOptions options;
+        try {
+            options = new RestoreOptions(path, only, !withoutAcls, overwriting, numbers, epochMargin, versionMargin);
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
+        }
         RestoreSummary summary;
         try {
-            summary = new Restore(server.connection(servers, tools.properties(), line), progress)
-                    .run(file, new RestoreOptions(path, only, !withoutAcls, overwriting, numbers));
+            summary = new Restore(server.connection(servers, tools.properties(), line), progress).run(file, options);
         } catch (IOException unreadable) {
             throw new ToolException(file + " cannot be read: " + unreadable);
         }
@@ -84,6 +103,8 @@ final class RestoreCommand implements Callable<Integer> {
         out.println("restored: " + summary.created() + " znodes created, " + summary.overwritten() + " overwritten");
         summary.notes().forEach(note -> out.println("note: " + note));
         out.flush();
+        summary.warnings().forEach(warning -> line.getErr().println("warning: " + warning));
+        line.getErr().flush();
         return summary.notes().isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
     }
 }

@@ -1,0 +1,31 @@
+package io.zookit.backup;
+
+import io.zookit.client.Data;
+import io.zookit.client.DataTogether;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.ZnodePath;
+import java.util.List;
+
+/** Detects whether the connected server implements {@link RestorePaths}. The client must have no chroot. */
+final class Extensions {
+    private Extensions() {}
+
+    /** Returns the paths to read in one multiRead. There are several because an ACL may deny any one of them. */
+    static List<String> probe() {
+        return List.of(
+                RestorePaths.of(RestorePaths.RAW, ZnodePath.ROOT),
+                RestorePaths.of(RestorePaths.RAW, ZnodePath.ZOOKEEPER),
+                RestorePaths.of(RestorePaths.RAW, ZnodePath.CONFIG));
+    }
+
+    /** On other servers a client can create znodes at the reserved paths, but only built-in znodes have a czxid of 0. */
+    static boolean areSupported(DataTogether probed) {
+        for (DataTogether.Part part : probed.parts()) {
+            Data data = part.data();
+            if (data != null && data.stat().czxid() == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

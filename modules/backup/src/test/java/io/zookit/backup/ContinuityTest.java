@@ -1,0 +1,325 @@
+package io.zookit.backup;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.client.BlockingClient;
+import io.zookit.client.Change;
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
+import io.zookit.model.Acl;
+import io.zookit.model.CreateMode;
+import io.zookit.model.EphemeralOwner;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
+import io.zookit.model.Permissions;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.SequenceNumbers;
+import io.zookit.model.Zxid;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sequence counters, data versions, zxids, quota usage and node types after a restore. */
+class ContinuityTest {
+    private static final RestoreOptions DEFAULTS = new RestoreOptions(null, null, true, false, 1_000);
+    private static final RestoreOptions OVERWRITE = new RestoreOptions(null, null, true, true, 1_000);
+    private static final List<Acl> WITHOUT_ADMIN = List.of(new Acl(Permissions.ALL & ~Permissions.ADMIN, Id.ANYONE));
+    private static final String USAGE = "/zookeeper/quota/app/zookeeper_stats";
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private Path file;
+    private LocalServer server;
+    private Client client;
+    private BlockingClient znodes;
+
+    @BeforeEach
+    void start() {
+        file = directory.resolve("backup.zkb");
+        server = new LocalServer(directory.resolve("server"), true);
+        client = Client.connect(ClientOptions.of(server.connectString()));
+        znodes = client.blocking();
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        server.close();
+    }
+
+    private static SavedZnode znode(String path, int counter, int version) {
+        return new SavedZnode(path, bytes("data"), Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, counter, version);
+    }
+
+    private void write(long zxid, SavedZnode... saved) throws IOException {
+        try (BackupWriter writer = new BackupWriter(file, new Header(zxid, 0, "old:2181", "/"))) {
+            writer.write(znode("/", 0, 0));
+            for (SavedZnode each : saved) {
+                writer.write(each);
+            }
+            writer.finish();
+        }
+    }
+
+    private void backUp(String servers) {
+        new Backup(new Connection(servers, List.of()), Clock.systemUTC(), RestoreTest.SILENT).take("/", file);
+    }
+
+    private RestoreSummary restore(String servers, RestoreOptions options) throws IOException {
+        return new Restore(new Connection(servers, List.of()), RestoreTest.SILENT).run(file, options);
+    }
+
+    private RestoreSummary restore(RestoreOptions options) throws IOException {
+        return restore(server.connectString(), options);
+    }
+
+    private int counter(String path) {
+        return SequenceNumbers.counter(znodes.get(path).stat());
+    }
+
+    private long epoch() {
+        return Zxid.epoch(znodes.set("/", null, Client.ANY_VERSION).mzxid());
+    }
+
+    private ErrorCode refusal(Change... changes) {
+        return assertThrows(ClientException.class, () -> Client.await(client.multi(List.of(changes))))
+                .code();
+    }
+
+    @Test
+    void countersEndAboveEveryChildEvenIfTheBackupStoredALowerOne() throws IOException {
+        write(
+                1,
+                znode("/low", 1, 0),
+                znode("/low/item-0000000041", 0, 0),
+                znode("/drained", 900_000_000, 0),
+                znode("/timestamps", 1, 0),
+                znode("/timestamps/at-1798231248", 0, 0),
+                znode("/top-0000000070", 0, 0));
+        assertEquals(List.of(), restore(DEFAULTS).notes());
+
+        assertEquals("/low/item-0000000042", znodes.create("/low/item-", null, CreateMode.PERSISTENT_SEQUENTIAL));
+        assertEquals(900_000_000, counter("/drained"));
+        assertEquals(List.of(), znodes.children("/drained"));
+        assertEquals(1, counter("/timestamps"));
+        assertEquals(71, counter("/"));
+    }
+
+    @Test
+    void restoringOneChildRaisesTheCounterOfItsExistingParent() throws IOException {
+        znodes.create("/queue", null, CreateMode.PERSISTENT);
+        write(1, znode("/queue", 9, 0), znode("/queue/item-0000000008", 0, 0));
+        restore(new RestoreOptions(null, "/queue/item-0000000008", true, false, 0));
+        assertEquals(9, counter("/queue"));
+    }
+
+    @Test
+    void withoutAdminPermissionCountersAreCountedUpWithinTheBudget() throws IOException {
+        write(
+                1,
+                new SavedZnode("/near", null, WITHOUT_ADMIN, EphemeralOwner.PERSISTENT, 50, 3),
+                new SavedZnode("/far", null, WITHOUT_ADMIN, EphemeralOwner.PERSISTENT, 5_000, 0),
+                znode("/far/item-0000000020", 0, 0));
+        RestoreSummary summary = restore(DEFAULTS);
+
+        assertEquals(50, counter("/near"));
+        assertEquals(21, counter("/far"));
+        assertOne("/far (21 instead of 5000)", summary.notes());
+        assertOne("data version, such as /near", summary.warnings());
+    }
+
+    @Test
+    void aNewEnsembleContinuesAboveTheEpochAndVersionsOfTheBackup() throws IOException {
+        write(Zxid.of(7, 99), znode("/numbers", 0, 100), znode("/untouched", 0, 0));
+        assertEquals(List.of(), restore(DEFAULTS).warnings());
+
+        assertEquals(1_007, epoch());
+        assertEquals(1_000_100, znodes.get("/numbers").stat().version());
+        assertArrayEquals(bytes("data"), znodes.get("/numbers").bytes());
+        assertEquals(0, znodes.get("/untouched").stat().version());
+    }
+
+    @Test
+    void marginsAreConfigurableAndApplyBelowAChroot() throws IOException {
+        write(Zxid.of(7, 99), znode("/numbers", 2_000_000, 100), znode("/nearly-full", 0, Integer.MAX_VALUE - 2));
+        RestoreSummary summary =
+                restore(server.connectString() + "/sub", new RestoreOptions("/", null, true, false, 0, 3, 5));
+
+        assertEquals(10, epoch());
+        assertEquals(105, znodes.get("/sub/numbers").stat().version());
+        assertEquals(2_000_000, counter("/sub/numbers"));
+        assertEquals(
+                Integer.MAX_VALUE - 2, znodes.get("/sub/nearly-full").stat().version());
+        assertOne("too high to add the margin, such as /nearly-full", summary.warnings());
+    }
+
+    @Test
+    void anEnsembleInUseKeepsItsEpochWithoutTheSuperuser() throws IOException {
+        znodes.create("/in-use", null, CreateMode.PERSISTENT);
+        write(Zxid.of(7, 99), znode("/app", 0, 0));
+        assertOne("requires the superuser", restore(DEFAULTS).warnings());
+        assertEquals(0, epoch());
+    }
+
+    @Test
+    void restoringIntoTheOriginalEnsembleNeedsNoNewEpochAndLowersNoVersion() throws IOException {
+        znodes.create("/numbers", null, CreateMode.PERSISTENT);
+        znodes.set("/numbers", null, Client.ANY_VERSION);
+        backUp(server.connectString());
+        for (int i = 0; i < 5; i++) {
+            znodes.set("/numbers", null, Client.ANY_VERSION);
+        }
+        RestoreSummary summary = restore(new RestoreOptions(null, null, true, true, 0, null, 0));
+
+        assertEquals(List.of(), summary.warnings());
+        assertEquals(0, epoch());
+        assertTrue(znodes.get("/numbers").stat().version() > 6);
+    }
+
+    @Test
+    void theExtensionsRefuseUnauthorizedAndInvalidRequests() {
+        assertEquals(
+                ErrorCode.BAD_ARGUMENTS, refusal(new Change.Check(RestorePaths.EPOCH, RestorePaths.EPOCH_MAX + 1)));
+        znodes.create("/app", null, CreateMode.PERSISTENT, WITHOUT_ADMIN, 0);
+        znodes.create("/admin", null, CreateMode.PERSISTENT, List.of(new Acl(Permissions.ADMIN, Id.ANYONE)), 0);
+        byte[] counter = ByteBuffer.allocate(Integer.BYTES).putInt(50).array();
+
+        assertEquals(ErrorCode.NO_AUTH, refusal(new Change.Check(RestorePaths.EPOCH, 5)));
+        for (String path : List.of("/app", "/admin")) {
+            assertEquals(ErrorCode.NO_AUTH, refusal(new Change.SetData(RestorePaths.VERSION + path, null, 50)));
+            assertEquals(ErrorCode.NO_AUTH, refusal(new Change.Create(RestorePaths.COUNTER + path + "/x", counter)));
+        }
+        assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(new Change.Create(RestorePaths.COUNTER + "/x", new byte[3])));
+        assertEquals(
+                ErrorCode.NO_AUTH,
+                Client.await(client.getTogether(List.of(RestorePaths.RAW + "/admin")))
+                        .parts()
+                        .get(0)
+                        .error());
+        assertEquals(0, epoch());
+        assertEquals(0, counter("/app"));
+    }
+
+    @Test
+    void aBackupCannotInvokeTheExtensions() throws IOException {
+        znodes.create("/victim", null, CreateMode.PERSISTENT);
+        write(1, znode(RestorePaths.COUNTER + "/victim/planted", 0, 0));
+        assertOne("are reserved", restore(DEFAULTS).notes());
+        assertEquals(List.of(), znodes.children("/victim"));
+    }
+
+    @Test
+    void overwritingRecountsQuotaUsage() throws IOException {
+        znodes.create("/app", null, CreateMode.PERSISTENT);
+        znodes.create("/zookeeper/quota/app", null, CreateMode.PERSISTENT);
+        znodes.create(
+                "/zookeeper/quota/app/zookeeper_limits",
+                bytes("count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=3"),
+                CreateMode.PERSISTENT);
+        znodes.create(USAGE, bytes("count=0,bytes=0"), CreateMode.PERSISTENT);
+        backUp(server.connectString());
+        znodes.create("/app/a", bytes("12345"), CreateMode.PERSISTENT);
+        znodes.create("/app/b", bytes("12"), CreateMode.PERSISTENT);
+
+        for (RestoreOptions options : List.of(OVERWRITE, new RestoreOptions(null, null, false, true, 0))) {
+            restore(options);
+            assertArrayEquals(bytes("count=3,bytes=7"), znodes.get(USAGE).bytes());
+            assertEquals(ErrorCode.QUOTA_EXCEEDED, refusal(new Change.Create("/app/c", null)));
+        }
+    }
+
+    @Test
+    void containersAndTtlZnodesKeepTheirTypes() throws IOException {
+        znodes.create("/from", null, CreateMode.PERSISTENT);
+        znodes.create("/from/container", null, CreateMode.CONTAINER);
+        znodes.create("/from/ttl", null, CreateMode.PERSISTENT_WITH_TTL, Acl.OPEN_UNSAFE, 86_400_000);
+        znodes.create("/from/ephemeral", null, CreateMode.EPHEMERAL);
+        Map<String, Long> expected = Map.of(
+                "/", EphemeralOwner.PERSISTENT,
+                "/container", EphemeralOwner.CONTAINER,
+                "/ttl", EphemeralOwner.ofTtl(86_400_000));
+        backUp(server.connectString() + "/from");
+        assertEquals(expected, owners());
+
+        assertEquals(
+                List.of(), restore(server.connectString() + "/to", DEFAULTS).notes());
+        backUp(server.connectString() + "/to");
+        assertEquals(expected, owners());
+        assertEquals(0, znodes.get("/to/container").stat().ephemeralOwner(), "standard reads hide the type");
+
+        try (LocalServer withoutTtl = new LocalServer(directory.resolve("other"))) {
+            assertOne(
+                    "restored as persistent znodes, such as /ttl",
+                    restore(withoutTtl.connectString(), DEFAULTS).notes());
+        }
+    }
+
+    private Map<String, Long> owners() throws IOException {
+        Map<String, Long> owners = new HashMap<>();
+        try (BackupReader reader = BackupReader.open(file)) {
+            for (SavedZnode each = reader.next(); each != null; each = reader.next()) {
+                owners.put(each.path(), each.owner());
+            }
+        }
+        return owners;
+    }
+
+    /** The file was written by the last release that used format 1. */
+    @Test
+    void aBackupInFormat1IsRestoredWithSafeCounters() throws IOException {
+        try (InputStream old = ContinuityTest.class.getResourceAsStream("format-1.zkb")) {
+            Files.copy(old, file);
+        }
+        RestoreSummary summary = restore(DEFAULTS);
+
+        assertEquals(9, summary.backup().znodes());
+        assertEquals(List.of(), summary.notes());
+        assertOne("has no data versions", summary.warnings());
+        assertArrayEquals(bytes("hello"), znodes.get("/app").bytes());
+        assertNull(znodes.get("/app/queue").bytes());
+        assertEquals(
+                new Id("digest", "DOMAIN\\user:aGFzaA=="),
+                Client.await(client.accessList("/app/secured")).entries().get(1).id());
+        assertEquals(2, counter("/app/queue"));
+        assertEquals(8, counter("/app/copied"));
+        assertEquals(1_000, epoch());
+    }
+
+    /** Together, these paths exceed the size limit of one request. */
+    @Test
+    void longPathsAreBackedUpAndRestored() throws IOException {
+        String parent = "/" + "p".repeat(20_000);
+        znodes.create(parent, null, CreateMode.PERSISTENT);
+        for (int i = 0; i < 150; i++) {
+            znodes.create(parent + "/" + i, null, CreateMode.PERSISTENT);
+        }
+        backUp(server.connectString());
+        restore(new RestoreOptions("/copy", null, true, false, 0));
+        assertEquals(150, znodes.children("/copy" + parent).size());
+    }
+
+    private static void assertOne(String part, List<String> messages) {
+        assertTrue(messages.size() == 1 && messages.get(0).contains(part), messages::toString);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
