@@ -1,10 +1,14 @@
 package io.zookit.shell;
 
+import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.SequenceNumbers;
+import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -15,23 +19,47 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A subtree of an ensemble; it can be written, too. Changes are sent many at a time, in order. */
+/** A readable and writable subtree of an ensemble. Writes are pipelined. */
 final class ClusterSubtree implements Subtree {
-    private static final int UNANSWERED_MAX = 100;
+    private static final int PENDING_MAX = 100;
+    private static final int PENDING_BYTES_MAX = 8 * 1024 * 1024;
+    private static final String QUOTA_USAGE = "/zookeeper_stats";
+
+    private record Pending(CompletableFuture<?> response, int bytes) {}
 
     private final Client client;
     private final boolean own;
-    private final String top;
-    private final Deque<CompletableFuture<?>> unanswered = new ArrayDeque<>();
+    /** Connects to the same servers without a chroot. */
+    private final ClientOptions rootOptions;
+    /** Empty if the client has none. */
+    private final String chroot;
 
-    private ClusterSubtree(Client client, boolean own, String top) {
+    private final String top;
+    private final Deque<Pending> pending = new ArrayDeque<>();
+    private long pendingBytes;
+    private @Nullable Client rootClient;
+
+    private ClusterSubtree(Client client, boolean own, ClientOptions rootOptions, String chroot, String top) {
         this.client = client;
         this.own = own;
+        this.rootOptions = rootOptions;
+        this.chroot = chroot;
         this.top = top;
     }
 
     static ClusterSubtree here(Shell shell, String path) {
-        return new ClusterSubtree(shell.client(), false, path);
+        String servers = shell.servers();
+        int slash = servers.indexOf('/');
+        String chroot = slash < 0 ? "" : servers.substring(slash).strip();
+        return new ClusterSubtree(
+                shell.client(), false, rootOptions(shell, servers), chroot.equals(ZnodePath.ROOT) ? "" : chroot, path);
+    }
+
+    private static ClientOptions rootOptions(Shell shell, String servers) {
+        int slash = servers.indexOf('/');
+        return shell.options()
+                .withServers(slash < 0 ? servers : servers.substring(0, slash))
+                .withStateListener(state -> {});
     }
 
     /**
@@ -45,9 +73,8 @@ final class ClusterSubtree implements Subtree {
             throw CommandException.failed(problem);
         }
         try {
-            String servers = slash < 0 ? name : name.substring(0, slash);
-            return new ClusterSubtree(
-                    Client.connect(shell.options().withServers(servers).withStateListener(state -> {})), true, path);
+            ClientOptions options = rootOptions(shell, name);
+            return new ClusterSubtree(Client.connect(options), true, options, "", path);
         } catch (IllegalArgumentException noServers) {
             throw CommandException.failed(String.valueOf(noServers.getMessage()));
         }
@@ -57,10 +84,24 @@ final class ClusterSubtree implements Subtree {
         return top;
     }
 
-    /** Whether a znode of this ensemble is in this subtree. */
-    boolean contains(ClusterSubtree other) {
-        return client == other.client
-                && (top.equals(ZnodePath.ROOT) || other.top.equals(top) || other.top.startsWith(top + "/"));
+    Client client() {
+        return client;
+    }
+
+    /** Returns a client without a chroot. If it has to be opened, it lacks the credentials of {@code addauth}. */
+    Client rootClient() {
+        if (chroot.isEmpty()) {
+            return client;
+        }
+        if (rootClient == null) {
+            rootClient = Client.connect(rootOptions);
+        }
+        return rootClient;
+    }
+
+    /** Prepends the chroot to a path. */
+    String absolute(String path) {
+        return chroot.isEmpty() || !path.equals(ZnodePath.ROOT) ? chroot + path : chroot;
     }
 
     @Override
@@ -83,55 +124,95 @@ final class ClusterSubtree implements Subtree {
             throw CommandException.failed("The server hides passwords in the ACL of " + entry.place()
                     + ": use addauth with a user who has the permission ADMIN, or --no-acl.");
         }
-        send(client.create(path(entry), entry.data(), CreateMode.PERSISTENT, acl, 0));
+        send(entry, client.create(path(entry.place()), entry.data(), CreateMode.PERSISTENT, acl, 0));
     }
 
     void change(Entry entry, boolean withAcl) {
-        send(client.set(path(entry), entry.data(), Client.ANY_VERSION));
+        String path = path(entry.place());
+        if (path.endsWith(QUOTA_USAGE) && absolute(path).startsWith(ZnodePath.QUOTA + "/")) {
+            // The source's usage does not apply here. Servers recount it when this znode is created.
+            List<Acl> acl = withAcl
+                    ? entry.acl()
+                    : Client.await(client.accessList(path)).entries();
+            Change created = new Change.Create(path, entry.data(), CreateMode.PERSISTENT, acl, 0);
+            send(entry, client.multi(List.of(new Change.Delete(path), created)));
+            return;
+        }
+        send(entry, client.set(path, entry.data(), Client.ANY_VERSION));
         if (withAcl) {
-            send(client.setAccessList(path(entry), entry.acl(), Client.ANY_VERSION));
+            send(entry, client.setAccessList(path, entry.acl(), Client.ANY_VERSION));
         }
     }
 
     /**
-     * @param places children before their parents
+     * @param places with children above their parents
      */
-    void delete(Deque<Entry> places) {
+    void delete(PathStack places) {
         finish();
-        Deque<String> paths = new ArrayDeque<>();
-        places.forEach(entry -> paths.add(path(entry)));
-        WriteCommands.delete(client, paths, UNANSWERED_MAX);
+        while (!places.isEmpty()) {
+            Deque<String> paths = new ArrayDeque<>();
+            long chars = 0;
+            while (!places.isEmpty() && chars < PENDING_BYTES_MAX) {
+                paths.add(path(places.pop()));
+                chars += paths.getLast().length();
+            }
+            WriteCommands.delete(client, paths, PENDING_MAX);
+        }
     }
 
-    private String path(Entry entry) {
-        if (entry.place().isEmpty()) {
+    String path(String place) {
+        if (place.isEmpty()) {
             return top;
         }
-        return top.equals(ZnodePath.ROOT) ? entry.place() : top + entry.place();
+        return top.equals(ZnodePath.ROOT) ? place : top + place;
     }
 
-    private void send(CompletableFuture<?> answer) {
-        unanswered.add(answer);
-        if (unanswered.size() > UNANSWERED_MAX) {
-            Client.await(unanswered.remove());
+    private void send(Entry entry, CompletableFuture<?> response) {
+        byte[] data = entry.data();
+        int bytes = top.length() + entry.place().length() + (data == null ? 0 : data.length);
+        pending.add(new Pending(response, bytes));
+        pendingBytes += bytes;
+        while (pending.size() > PENDING_MAX || pendingBytes > PENDING_BYTES_MAX) {
+            awaitOldest();
         }
     }
 
-    /** Waits until all is done. */
+    private void awaitOldest() {
+        Pending oldest = pending.remove();
+        pendingBytes -= oldest.bytes();
+        Client.await(oldest.response());
+    }
+
+    /** Waits for all pending writes. */
     void finish() {
-        while (!unanswered.isEmpty()) {
-            Client.await(unanswered.remove());
+        while (!pending.isEmpty()) {
+            awaitOldest();
+        }
+    }
+
+    /** Waits for a stat, and returns {@code null} if the znode does not exist. */
+    static @Nullable Stat awaitStat(CompletableFuture<Stat> request) {
+        try {
+            return Client.await(request);
+        } catch (ClientException failure) {
+            if (failure.code() == ErrorCode.NO_NODE) {
+                return null;
+            }
+            throw failure;
         }
     }
 
     @Override
     public void close() {
+        if (rootClient != null) {
+            rootClient.close();
+        }
         if (own) {
             client.close();
         }
     }
 
-    /** Without ephemeral znodes and what the server keeps for itself. */
+    /** Skips ephemeral znodes and the server's own subtree. */
     private final class Entries implements Iterator<Entry> {
         private final Walk walk;
         private @Nullable Entry next;
@@ -151,7 +232,11 @@ final class ClusterSubtree implements Subtree {
                     String place = top.equals(ZnodePath.ROOT)
                             ? node.path()
                             : node.path().substring(top.length());
-                    next = new Entry(place.equals(ZnodePath.ROOT) ? "" : place, node.data(), node.acl());
+                    next = new Entry(
+                            place.equals(ZnodePath.ROOT) ? "" : place,
+                            node.data(),
+                            node.acl(),
+                            SequenceNumbers.counter(node.stat()));
                 }
             }
             return next != null;

@@ -27,7 +27,7 @@ final class CopyCommand extends TransferCommand {
             throw CommandException.failed(counts.getOrDefault(Kind.CHANGE, 0)
                     + " znodes are there with other data or another ACL: -f replaces them.");
         }
-        apply(from, cluster);
+        copy(from, cluster);
         counts.put(Kind.DELETE, 0);
         shell.err().println(text(counts));
     }

@@ -6,28 +6,33 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A znode and all below it, to be read: in this ensemble, in another one, or in a file. */
+/** A subtree to read: in the connected ensemble, in another one, or in a file. */
 interface Subtree extends AutoCloseable {
     /**
-     * One znode of it.
+     * One znode of a subtree.
      *
-     * @param place its path below the top, which has the empty one itself
+     * @param place its path below the top; empty for the top itself
+     * @param counter its sequence counter; 0 if unknown
      */
     @SuppressWarnings("ArrayRecordComponent")
-    record Entry(String place, byte @Nullable [] data, List<Acl> acl) {
+    record Entry(String place, byte @Nullable [] data, List<Acl> acl, int counter) {
+        Entry(String place, byte @Nullable [] data, List<Acl> acl) {
+            this(place, data, acl, 0);
+        }
+
         boolean hasSameContent(Entry other, boolean withAcl) {
             return Arrays.equals(data, other.data) && (!withAcl || acl.equals(other.acl));
         }
     }
 
-    /** Parents first, siblings by name. Ephemeral znodes belong to their sessions and are left out. Nothing when the top is not there. */
+    /** Returns the znodes depth-first, with siblings in name order and without ephemeral znodes; none if the top does not exist. */
     Iterator<Entry> entries();
 
     @Override
     void close();
 
     /**
-     * The subtree of a name.
+     * Opens a subtree.
      *
      * @param name {@code /path}, {@code host:port/path} or {@code file:name}
      */

@@ -1,14 +1,13 @@
 package io.zookit.shell;
 
 import io.zookit.shell.Comparison.Kind;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What {@code diff}, {@code cp} and {@code mirror} have in common: two subtrees. */
+/** Base class of {@code diff}, {@code cp} and {@code mirror}, which work on two subtrees. */
 abstract class TransferCommand extends MoreCommand {
     private static final String NAMES = "/path, host:port/path or file:name.";
 
@@ -58,46 +57,66 @@ abstract class TransferCommand extends MoreCommand {
         }
     }
 
-    /**
-     * Makes the target like the source; what only the target has goes last, children first.
-     *
-     * @param deletionsMax when there are more, nothing is deleted
-     */
-    void mirror(Subtree from, ClusterSubtree to, long deletionsMax) {
-        Deque<Subtree.Entry> surplus = apply(from, to);
-        if (surplus.isEmpty()) {
-            return;
-        }
-        // The source may have gone while the target was compared with it, or while the operator was asked.
-        checkSource(from);
-        if (surplus.size() > deletionsMax) {
-            throw CommandException.failed(surplus.size() + " znodes at " + target + " are not at " + source
-                    + " by now, and " + deletionsMax + " were to be deleted. Nothing was deleted.");
-        }
-        to.delete(surplus);
+    /** Creates and changes znodes until the target contains the source. */
+    void copy(Subtree from, ClusterSubtree to) {
+        CounterTransfer counters = new CounterTransfer(to);
+        apply(from, to, counters);
+        counters.checkRaised();
     }
 
     /**
-     * Creates and changes in the target what is different in the source.
+     * Makes the target equal to the source. Deletions come last, children first.
      *
-     * @return what only the target has, children first
+     * @param deletionsMax if more are needed, nothing is deleted
      */
-    Deque<Subtree.Entry> apply(Subtree from, ClusterSubtree to) {
-        Deque<Subtree.Entry> surplus = new ArrayDeque<>();
-        compare(from, to, (kind, entry) -> {
+    void mirror(Subtree from, ClusterSubtree to, long deletionsMax) {
+        CounterTransfer counters = new CounterTransfer(to);
+        PathStack surplus = apply(from, to, counters);
+        if (!surplus.isEmpty()) {
+            // The source may have been deleted during the comparison or the confirmation.
+            checkSource(from);
+            if (surplus.size() > deletionsMax) {
+                throw CommandException.failed(surplus.size() + " znodes at " + target + " are not at " + source
+                        + " by now, and " + deletionsMax + " were to be deleted. Nothing was deleted.");
+            }
+            to.delete(surplus);
+        }
+        counters.checkRaised();
+    }
+
+    /** Writes what differs in the source to the target, and returns the places that only the target has. */
+    private PathStack apply(Subtree from, ClusterSubtree to, CounterTransfer counters) {
+        Iterator<Subtree.Entry> entries = from.entries();
+        // Counters may differ where the content is equal, so every entry is passed on.
+        Iterator<Subtree.Entry> counted = new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return entries.hasNext();
+            }
+
+            @Override
+            public Subtree.Entry next() {
+                Subtree.Entry entry = entries.next();
+                counters.add(entry);
+                return entry;
+            }
+        };
+        PathStack surplus = new PathStack();
+        Comparison.of(counted, to.entries(), !withoutAcl, (kind, entry) -> {
             switch (kind) {
                 case CREATE -> to.create(entry, !withoutAcl);
                 case CHANGE -> to.change(entry, !withoutAcl);
-                case DELETE -> surplus.push(entry);
+                case DELETE -> surplus.push(entry.place());
             }
         });
         to.finish();
+        counters.finish();
         return surplus;
     }
 
     static void checkApart(Subtree from, ClusterSubtree to) {
-        if (from instanceof ClusterSubtree cluster && (cluster.contains(to) || to.contains(cluster))) {
-            throw CommandException.failed("One of " + cluster.top() + " and " + to.top() + " is in the other.");
+        if (from instanceof ClusterSubtree cluster) {
+            SubtreeOverlap.refuse(cluster, to);
         }
     }
 }

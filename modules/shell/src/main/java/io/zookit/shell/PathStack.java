@@ -1,0 +1,37 @@
+package io.zookit.shell;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** A stack of paths that stores only how each differs from the next, so that the paths of a deep subtree take little memory. */
+final class PathStack {
+    /** A path as a prefix of the one above it on the stack, and a suffix of its own. */
+    private record Difference(int prefixLength, String suffix) {}
+
+    private final Deque<Difference> below = new ArrayDeque<>();
+    private String top = "";
+
+    void push(String path) {
+        int common = 0;
+        while (common < top.length() && common < path.length() && top.charAt(common) == path.charAt(common)) {
+            common++;
+        }
+        below.push(new Difference(common, top.substring(common)));
+        top = path;
+    }
+
+    String pop() {
+        Difference difference = below.pop();
+        String popped = top;
+        top = popped.substring(0, difference.prefixLength()) + difference.suffix();
+        return popped;
+    }
+
+    int size() {
+        return below.size();
+    }
+
+    boolean isEmpty() {
+        return below.isEmpty();
+    }
+}

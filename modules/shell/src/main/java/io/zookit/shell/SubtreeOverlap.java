@@ -1,0 +1,102 @@
+package io.zookit.shell;
+
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.model.CreateMode;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
+import io.zookit.model.ZnodePath;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a target that overlaps its source. Addresses cannot identify an ensemble: it has several members, and each may have several
+ * names, ports and proxies. So two connections are compared by what they observe.
+ */
+final class SubtreeOverlap {
+    private SubtreeOverlap() {}
+
+    /**
+     * @throws CommandException if one subtree contains the other, or if that cannot be ruled out
+     */
+    static void refuse(ClusterSubtree source, ClusterSubtree target) {
+        String from = source.absolute(source.top());
+        String to = target.absolute(target.top());
+        if (!isWithin(from, to) && !isWithin(to, from)) {
+            return;
+        }
+        if (source.client() == target.client()
+                || (!differ(source.rootClient(), target.rootClient(), from) && seesWritesOf(source, target))) {
+            throw CommandException.failed(
+                    "The source " + from + " and the target " + to + " overlap on the same ensemble.");
+        }
+    }
+
+    private static boolean isWithin(String path, String ancestor) {
+        return ancestor.equals(ZnodePath.ROOT) || path.equals(ancestor) || path.startsWith(ancestor + "/");
+    }
+
+    /** Returns whether a znode proves, without a write, that the ensembles are different. Copies of a data directory look the same. */
+    private static boolean differ(Client source, Client target, String path) {
+        try {
+            List<Long> before = identity(source, path);
+            List<Long> atTarget = identity(target, path);
+            return !before.equals(atTarget) && before.equals(identity(source, path));
+        } catch (ClientException failure) {
+            if (failure.code() == ErrorCode.NO_AUTH) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    private static List<Long> identity(Client client, String path) {
+        Client.await(client.sync(ZnodePath.ROOT));
+        Stat stat = stat(client, path);
+        if (stat == null) {
+            return List.of();
+        }
+        // Built-in znodes have no creation zxid or time.
+        return stat.czxid() == 0 ? List.of(stat.pzxid()) : List.of(stat.czxid(), stat.ctime());
+    }
+
+    /** Creates a short-lived ephemeral znode at the target and looks for it at the source. */
+    private static boolean seesWritesOf(ClusterSubtree source, ClusterSubtree target) {
+        Client writer = target.client();
+        String parent = nearestExisting(writer, target.top());
+        boolean belowChroot = parent != null;
+        if (parent == null) {
+            writer = target.rootClient();
+            parent = nearestExisting(writer, target.absolute(ZnodePath.ROOT));
+        }
+        String probe = ZnodePath.child(parent == null ? ZnodePath.ROOT : parent, "zookit-probe-" + UUID.randomUUID());
+        try {
+            Client.await(writer.create(probe, null, CreateMode.EPHEMERAL));
+        } catch (ClientException failure) {
+            throw CommandException.failed("Cannot rule out that source and target overlap on the same ensemble,"
+                    + " because creating a temporary znode at the target failed: " + failure.getMessage());
+        }
+        try {
+            Client.await(source.rootClient().sync(ZnodePath.ROOT));
+            return stat(source.rootClient(), belowChroot ? target.absolute(probe) : probe) != null;
+        } finally {
+            Client.await(writer.delete(probe, Client.ANY_VERSION));
+        }
+    }
+
+    private static @Nullable String nearestExisting(Client client, String start) {
+        String path = start;
+        while (stat(client, path) == null) {
+            if (path.equals(ZnodePath.ROOT)) {
+                return null;
+            }
+            path = ZnodePath.parent(path);
+        }
+        return path;
+    }
+
+    private static @Nullable Stat stat(Client client, String path) {
+        return ClusterSubtree.awaitStat(client.stat(path, null));
+    }
+}

@@ -1,0 +1,193 @@
+package io.zookit.shell;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.client.BlockingClient;
+import io.zookit.client.Client;
+import io.zookit.client.ClientOptions;
+import io.zookit.model.Acl;
+import io.zookit.model.CreateMode;
+import io.zookit.model.Id;
+import io.zookit.model.Permissions;
+import io.zookit.model.SequenceNumbers;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code cp} and {@code mirror}. */
+class TransferTest {
+    @TempDir
+    Path directory = Path.of("");
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private LocalServer server;
+    private Shell shell;
+    private Client client;
+    private BlockingClient znodes;
+    private Path file;
+
+    @BeforeEach
+    void start() {
+        file = directory.resolve("export.txt");
+        server = new LocalServer(directory.resolve("data"));
+        ClientOptions options = ClientOptions.of(server.connectString());
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        shell = new Shell(options, new Settings(false, false, "true", null), InputStream.nullInputStream(), out, out);
+        shell.connect(options.servers());
+        client = Client.connect(options);
+        znodes = client.blocking();
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        shell.close();
+        server.close();
+    }
+
+    private void run(String... lines) {
+        for (String line : lines) {
+            assertEquals(Main.EXIT_DONE, shell.execute(Arguments.split(line)), () -> line + ": " + printed());
+        }
+    }
+
+    private void assertFails(String line, String message) {
+        output.reset();
+        assertEquals(Main.EXIT_FAILED, shell.execute(Arguments.split(line)), line);
+        assertTrue(printed().contains(message), () -> line + ": " + printed());
+    }
+
+    private String printed() {
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    private int counter(String path) {
+        return SequenceNumbers.counter(znodes.get(path).stat());
+    }
+
+    @Test
+    void countersAreCopiedAndEndAboveEveryChild() {
+        run("create /from", "create /from/drained", "create /from/named", "create /from/named/item-0123456789");
+        run("create -s /from/drained/item-", "delete /from/drained/item-0000000000");
+        run("cp /from /copy", "mirror /from /mirror", "cp /from file:" + file, "cp file:" + file + " /imported");
+        for (String top : List.of("/copy", "/mirror", "/imported")) {
+            assertEquals(1, counter(top + "/drained"), top);
+            assertEquals(123_456_790, counter(top + "/named"), top);
+            run("diff /from " + top);
+        }
+
+        run("create -s /from/drained/item-", "delete /from/drained/item-0000000001", "mirror /from /mirror");
+        assertEquals(2, counter("/mirror/drained"));
+
+        run("create /single", "cp /from/named/item-0123456789 /single/item-0000000009");
+        assertEquals(10, counter("/single"));
+    }
+
+    @Test
+    void withoutAdminPermissionCountersAreCountedUpOrReported() {
+        run("create /from x world:anyone:cdrw", "create /from/item-0000000450", "cp /from /near");
+        assertEquals(451, counter("/near"));
+
+        run("create /from/item-0500000000");
+        assertFails("cp /from /far", "The first is /far: this server needs");
+        run("diff /from /far");
+    }
+
+    @Test
+    void anOverlappingTargetIsRefusedHoweverItIsAddressed() {
+        run("create /app", "create /app/other", "create /app/v2", "create /app/v2/key");
+        String address = server.connectString();
+        String list = address + "," + address;
+        for (String command : List.of("mirror ", "cp -f ")) {
+            assertFails(command + "/app/v2 /app", "overlap");
+            assertFails(command + "/app/v2 " + list + "/app", "overlap");
+            assertFails(command + address + "/app /app/v2/new", "overlap");
+            assertFails(command + address + "/ " + list + "/app", "overlap");
+        }
+        shell.connect(address + "/app/v2");
+        assertFails("mirror / " + address + "/app", "overlap");
+        assertFails("mirror " + address + "/app /", "overlap");
+        run("cp /key " + address + "/key");
+        shell.connect(address + "/app/missing");
+        assertFails("cp " + address + "/app /", "overlap");
+
+        assertEquals(
+                List.of("other", "v2"),
+                znodes.children("/app").stream().sorted().toList());
+        assertEquals(List.of("key"), znodes.children("/app/v2"));
+    }
+
+    @Test
+    void theSamePathOnAnotherEnsembleIsAccepted() {
+        run("create /app", "create /app/key");
+        try (LocalServer other = new LocalServer(directory.resolve("other"))) {
+            String address = other.connectString();
+            // Both roots have changed last in the same zxid afterwards, so only a write can tell them apart.
+            run("mirror /app " + address + "/app", "mirror / " + address + "/", "diff / " + address + "/");
+        }
+    }
+
+    @Test
+    void quotaUsageIsRecountedInsteadOfCopied() {
+        run("create /app", "setquota -n 10 /app", "cp /zookeeper/quota file:" + file, "create /app/a 123");
+        run("cp -f file:" + file + " /zookeeper/quota");
+        assertArrayEquals(
+                "count=2,bytes=3".getBytes(StandardCharsets.UTF_8),
+                znodes.get("/zookeeper/quota/app/zookeeper_stats").bytes());
+    }
+
+    @Test
+    void aclIdsAndPathsSurviveAnExportThatOnlyItsOwnerCanRead() throws IOException {
+        String id = "a\\u0041\\\r\n/forged\t-\t0\t" + (char) 0x2028 + (char) 0x1b + ":hash";
+        List<Acl> acl = List.of(Acl.OPEN_UNSAFE.get(0), new Acl(Permissions.READ, new Id("digest", id)));
+        znodes.create("/from", null, CreateMode.PERSISTENT);
+        znodes.create("/from/back\\slash", null, CreateMode.PERSISTENT, acl, 0);
+        run("cp /from file:" + file, "cp file:" + file + " /to");
+
+        assertEquals(3, Files.readAllLines(file).size());
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        assertEquals(List.of("back\\slash"), znodes.children("/to"));
+        assertEquals(acl, Client.await(client.accessList("/to/back\\slash")).entries());
+    }
+
+    @Test
+    void anExportCannotWriteOutsideTheTarget() throws IOException {
+        run("create /to-prod");
+        Files.writeString(file, "# znodes 1\n\t-\tworld:anyone:cdrwa\n-prod/planted\t-\tworld:anyone:cdrwa\n");
+        assertFails("cp file:" + file + " /to", "line 3 has an invalid path");
+        assertEquals(List.of(), znodes.children("/to-prod"));
+    }
+
+    /** The file was written by the last release that used format 1. */
+    @Test
+    void anExportInFormat1IsImportedWithSafeCounters() throws IOException {
+        try (InputStream old = TransferTest.class.getResourceAsStream("format-1.txt")) {
+            Files.copy(old, file);
+        }
+        run("cp file:" + file + " /app", "diff file:" + file + " /app");
+        assertEquals(
+                new Id("digest", "DOMAIN\\user:aGFzaA=="),
+                Client.await(client.accessList("/app/secured")).entries().get(1).id());
+        assertEquals(2, counter("/app/queue"));
+        assertEquals(8, counter("/app/copied"));
+    }
+
+    @Test
+    void mirrorDeletesNestedZnodesChildrenFirst() {
+        run("create /from", "create /to", "create /to/a", "create /to/a/b", "create /to/a/b/c", "create /to/a/bc");
+        run("create /to/ab", "mirror /from /to");
+        assertEquals(List.of(), znodes.children("/to"));
+    }
+}
