@@ -94,8 +94,8 @@ final class ApacheTxnText {
     }
 
     private static String entry(Acl entry) {
-        return entry.permissions() + ",s{'" + entry.id().scheme() + ",'"
-                + entry.id().id() + "}";
+        return entry.permissions() + ",s{'"
+                + PrintableText.of(entry.id().scheme() + ",'" + entry.id().id()) + "}";
     }
 
     private static String text(byte @Nullable [] data) {

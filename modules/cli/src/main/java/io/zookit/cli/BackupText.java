@@ -21,8 +21,8 @@ final class BackupText {
     /** One line without its end: what a backup holds. */
     static String of(BackupSummary summary) {
         Instant time = Instant.ofEpochMilli(summary.timeMillis()).truncatedTo(ChronoUnit.SECONDS);
-        return summary.top() + " of " + summary.source() + " as of " + Zxid.text(summary.zxid()) + ", taken " + time
-                + ": " + summary.znodes() + " znodes, " + summary.dataBytes() + " bytes of data";
+        return summary.top() + " of " + PrintableText.of(summary.source()) + " as of " + Zxid.text(summary.zxid())
+                + ", taken " + time + ": " + summary.znodes() + " znodes, " + summary.dataBytes() + " bytes of data";
     }
 
     /**

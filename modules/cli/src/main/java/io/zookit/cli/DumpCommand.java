@@ -75,7 +75,7 @@ final class DumpCommand extends DataCommand {
             while (reader.next() && reader.zxid() <= to) {
                 LoggedTxn logged = StoredState.decode(storage, reader.zxid(), reader.record());
                 if (concerns(logged.header(), logged.txn())) {
-                    out.println(text.line(logged));
+                    out.println(PrintableText.of(text.line(logged)));
                 }
             }
         }
@@ -159,7 +159,7 @@ final class DumpCommand extends DataCommand {
                 data.duplicate().get(bytes);
                 line.append(' ').append(TxnText.hex(bytes));
             }
-            out.println(line);
+            out.println(PrintableText.of(line.toString()));
         }
 
         @Override

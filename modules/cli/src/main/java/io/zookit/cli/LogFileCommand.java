@@ -9,9 +9,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -193,8 +198,18 @@ final class LogFileCommand implements Callable<Integer> {
         if (Files.exists(file)) {
             throw new ToolException("Recovery file " + file + " already exists or not writable", Main.EXIT_FINDINGS);
         }
+        // The copy holds the same data and ACLs, so it must not be more accessible than the original.
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Set<PosixFilePermission> permissions =
+                    EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+            permissions.addAll(Files.getPosixFilePermissions(path));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(permissions));
+        } else {
+            Files.createFile(file);
+        }
         boolean stays = false;
-        try (OutputStream copy = new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW))) {
+        try (OutputStream copy = new BufferedOutputStream(
+                Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS))) {
             stays = writing.to(copy);
         } finally {
             if (!stays) {

@@ -4,10 +4,13 @@ import io.zookit.cli.TreeSums.Sum;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,22 +93,19 @@ final class SnapshotCompareCommand implements Callable<Integer> {
                 .tree());
         int levels = levels(sums);
         out.println(file);
-        out.println("Node count: " + sums.byPath().size());
-        out.println("Total size: " + sums.byPath().values().iterator().next().bytes());
+        out.println("Node count: " + (sums.top().descendants() + 1));
+        out.println("Total size: " + sums.top().bytes());
         out.println("Max depth: " + levels);
         for (int depth = 0; depth < levels; depth++) {
-            int wanted = depth;
             out.println("Count of nodes at depth " + depth + ": "
-                    + sums.byPath().values().stream()
-                            .filter(sum -> sum.depth() == wanted)
-                            .count());
+                    + sums.countByLevel().get(depth));
         }
         out.println();
         return sums;
     }
 
     private static int levels(TreeSums sums) {
-        return 1 + sums.byPath().values().stream().mapToInt(Sum::depth).max().orElse(0);
+        return sums.countByLevel().size();
     }
 
     private void ask(Comparison comparison, PrintWriter out) throws IOException {
@@ -133,6 +133,27 @@ final class SnapshotCompareCommand implements Callable<Integer> {
         }
     }
 
+    /** A znode in either tree or both, with the names of the children that are still to be visited. */
+    private record Level(@Nullable Sum one, @Nullable Sum other, int pathLength, Iterator<String> names) {
+        /**
+         * @param last whether the children end the paths that are printed; paths are printed in string order
+         */
+        static Level of(@Nullable Sum one, @Nullable Sum other, int pathLength, boolean last) {
+            NavigableSet<String> names = new TreeSet<>(Comparator.comparing((String name) -> last ? name : name + "/"));
+            if (one != null) {
+                names.addAll(one.children().keySet());
+            }
+            if (other != null) {
+                names.addAll(other.children().keySet());
+            }
+            return new Level(one, other, pathLength, names.iterator());
+        }
+
+        static @Nullable Sum child(@Nullable Sum parent, String name) {
+            return parent == null ? null : parent.children().get(name);
+        }
+    }
+
     private final class Comparison {
         private final TreeSums left;
         private final TreeSums right;
@@ -148,20 +169,39 @@ final class SnapshotCompareCommand implements Callable<Integer> {
 
         void printLevel(int depth) {
             out.println("Analysis for depth " + depth);
-            print(path -> TreeSums.depthOf(path) == depth);
+            if (depth == 0) {
+                print("/", left.top(), right.top());
+            } else {
+                printBelow("/", depth);
+            }
         }
 
         void printChildren(String parent) {
             out.println("Analysis for the children of " + parent);
-            print(path -> !path.equals("/") && TreeSums.parentOf(path).equals(parent));
+            printBelow(parent, 1);
         }
 
-        private void print(Predicate<String> wanted) {
-            NavigableSet<String> paths = new TreeSet<>();
-            left.byPath().keySet().stream().filter(wanted).forEach(paths::add);
-            right.byPath().keySet().stream().filter(wanted).forEach(paths::add);
-            for (String path : paths) {
-                print(path, left.byPath().get(path), right.byPath().get(path));
+        /** Prints the znodes that are a number of levels below a path. */
+        private void printBelow(String top, int distance) {
+            StringBuilder path = new StringBuilder(top.equals("/") ? "" : top);
+            Deque<Level> open = new ArrayDeque<>();
+            open.push(Level.of(left.find(top), right.find(top), path.length(), distance == 1));
+            while (!open.isEmpty()) {
+                Level level = open.element();
+                if (!level.names().hasNext()) {
+                    open.pop();
+                    continue;
+                }
+                String name = level.names().next();
+                path.setLength(level.pathLength());
+                path.append('/').append(name);
+                Sum one = Level.child(level.one(), name);
+                Sum other = Level.child(level.other(), name);
+                if (open.size() == distance) {
+                    print(path.toString(), one, other);
+                } else {
+                    open.push(Level.of(one, other, path.length(), open.size() + 1 == distance));
+                }
             }
         }
 

@@ -1,108 +1,165 @@
 package io.zookit.cli;
 
+import io.zookit.model.ZnodePath;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Znode;
 import java.util.ArrayDeque;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
-import java.util.NavigableMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
-/** How much lies at and below each znode of a tree. */
+/** The size of every subtree of a tree. It stores names, not paths, so its memory does not grow with depth. */
 final class TreeSums {
-    /** One znode with all below it. */
+    /** The totals of one subtree. */
     static final class Sum {
         private final int depth;
         private final long ownBytes;
+        private final Map<String, Sum> children;
         private long bytes;
         private int descendants;
 
-        private Sum(int depth, long ownBytes) {
+        private Sum(int depth, Znode znode) {
             this.depth = depth;
-            this.ownBytes = ownBytes;
+            this.ownBytes = Math.max(0, znode.dataLength());
+            this.children = znode.childCount() == 0 ? Map.of() : new TreeMap<>();
             bytes = ownBytes;
         }
 
-        /** 0 for the root, 1 for its children. */
+        /** Returns 0 for the root, 1 for its children, and so on. */
         int depth() {
             return depth;
         }
 
-        /** Bytes of the znode's own data. */
+        /** Returns the bytes of the znode's own data. */
         long ownBytes() {
             return ownBytes;
         }
 
-        /** Bytes of data, its own and below it. */
+        /** Returns the bytes of data in the subtree. */
         long bytes() {
             return bytes;
         }
 
-        /** Znodes below it, at any depth. */
+        /** Returns the number of znodes below it, at any depth. */
         int descendants() {
             return descendants;
         }
+
+        /** Returns the children in name order. */
+        Map<String, Sum> children() {
+            return Collections.unmodifiableMap(children);
+        }
     }
 
-    /** Each znode before those below it, and siblings by name: a slash comes before any other character. */
-    private static final Comparator<String> PARENTS_FIRST = Comparator.comparing(path -> path.replace('/', '\0'));
+    /** A znode on the current path of a traversal, with the names of the children that are still to be visited. */
+    private record Level(Sum sum, int pathLength, Iterator<String> names) {}
 
-    private final NavigableMap<String, Sum> sums = new TreeMap<>(PARENTS_FIRST);
+    private final String start;
+    private final Sum top;
+    private final List<Integer> countByLevel = new ArrayList<>(List.of(1));
 
     TreeSums(DataTree tree) {
-        this(tree, "/");
+        this(tree, ZnodePath.ROOT);
     }
 
     /**
-     * The part of a tree at and below a znode.
+     * Sums up one subtree.
      *
-     * @throws ToolException when it is not there
+     * @throws ToolException if it does not exist
      */
     TreeSums(DataTree tree, String start) {
-        if (tree.find(start) == null) {
+        Znode first = tree.find(start);
+        if (first == null) {
             throw new ToolException("There is no znode " + start, Main.EXIT_FINDINGS);
         }
-        Deque<String> waiting = new ArrayDeque<>();
-        Deque<String> seen = new ArrayDeque<>();
-        waiting.push(start);
-        while (!waiting.isEmpty()) {
-            String path = waiting.pop();
-            Znode znode = tree.find(path);
-            if (znode != null) {
-                seen.push(path);
-                sums.put(path, new Sum(depthOf(path), Math.max(0, znode.dataLength())));
-                znode.children(name -> waiting.push((path.equals("/") ? "" : path) + "/" + name));
-            }
-        }
-        // The last that was seen has nothing below it that is not added up.
-        for (String path : seen) {
-            Sum own = sums.get(path);
-            Sum parent = path.equals(start) ? null : sums.get(parentOf(path));
-            if (own != null && parent != null) {
-                parent.bytes += own.bytes;
-                parent.descendants += own.descendants + 1;
+        this.start = start;
+        this.top = new Sum(depthOf(start), first);
+        StringBuilder path = new StringBuilder(start.equals(ZnodePath.ROOT) ? "" : start);
+        Deque<Level> levels = new ArrayDeque<>();
+        levels.push(new Level(top, path.length(), first.childNames().iterator()));
+        while (!levels.isEmpty()) {
+            Level level = levels.element();
+            if (level.names().hasNext()) {
+                String name = level.names().next();
+                path.setLength(level.pathLength());
+                Znode znode = Objects.requireNonNull(
+                        tree.find(path.append('/').append(name).toString()), "a listed child exists");
+                Sum sum = new Sum(level.sum().depth + 1, znode);
+                level.sum().children.put(name, sum);
+                count(levels.size());
+                levels.push(new Level(sum, path.length(), znode.childNames().iterator()));
+            } else {
+                levels.pop();
+                if (!levels.isEmpty()) {
+                    Sum parent = levels.element().sum();
+                    parent.bytes += level.sum().bytes;
+                    parent.descendants += level.sum().descendants + 1;
+                }
             }
         }
     }
 
+    private void count(int level) {
+        if (level == countByLevel.size()) {
+            countByLevel.add(0);
+        }
+        countByLevel.set(level, countByLevel.get(level) + 1);
+    }
+
     static int depthOf(String path) {
-        return path.equals("/")
+        return path.equals(ZnodePath.ROOT)
                 ? 0
                 : (int) path.chars().filter(letter -> letter == '/').count();
     }
 
-    static String parentOf(String path) {
-        return path.lastIndexOf('/') <= 0 ? "/" : path.substring(0, path.lastIndexOf('/'));
+    Sum top() {
+        return top;
     }
 
-    /** Each znode before those below it. */
+    /** Returns the number of znodes on each level, starting with the top. */
+    List<Integer> countByLevel() {
+        return Collections.unmodifiableList(countByLevel);
+    }
+
+    /** Returns the totals at a path below the top, where {@code /} is the top itself; {@code null} if there is no such znode. */
+    @Nullable
+    Sum find(String path) {
+        Sum sum = top;
+        if (!path.equals(ZnodePath.ROOT)) {
+            for (String name : path.substring(1).split("/", -1)) {
+                sum = sum.children.get(name);
+                if (sum == null) {
+                    return null;
+                }
+            }
+        }
+        return sum;
+    }
+
+    /** Visits the znodes depth-first, with siblings in name order. */
     void forEach(BiConsumer<String, Sum> consumer) {
-        sums.forEach(consumer);
-    }
-
-    /** By path, each znode before those below it. */
-    NavigableMap<String, Sum> byPath() {
-        return sums;
+        consumer.accept(start, top);
+        StringBuilder path = new StringBuilder(start.equals(ZnodePath.ROOT) ? "" : start);
+        Deque<Level> levels = new ArrayDeque<>();
+        levels.push(new Level(top, path.length(), top.children.keySet().iterator()));
+        while (!levels.isEmpty()) {
+            Level level = levels.element();
+            if (level.names().hasNext()) {
+                String name = level.names().next();
+                Sum sum = Objects.requireNonNull(level.sum().children.get(name));
+                path.setLength(level.pathLength());
+                consumer.accept(path.append('/').append(name).toString(), sum);
+                levels.push(new Level(sum, path.length(), sum.children.keySet().iterator()));
+            } else {
+                levels.pop();
+            }
+        }
     }
 }

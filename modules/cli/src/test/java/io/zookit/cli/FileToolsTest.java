@@ -9,7 +9,9 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Acl;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
+import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.Storage;
@@ -22,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +56,8 @@ final class FileToolsTest {
         return new Run(line.execute(words), text.toString());
     }
 
-    /** Four transactions: a session, /a with five bytes, /a/b with one, and /c. */
-    private Path log(String storageId) throws IOException {
+    /** Four transactions: a session, /a with five bytes, /a/b with one, and /c; then any others. */
+    private Path log(String storageId, Txn... more) throws IOException {
         Path data = directory.resolve(storageId);
         try (Storage storage = Plugins.loadStorage(
                 Place.parse(storageId + ":" + data, new Main(Map.of())).config(),
@@ -65,6 +68,9 @@ final class FileToolsTest {
             write(storage, 2, create("/a", "hello", 1));
             write(storage, 3, create("/a/b", "1", 1));
             write(storage, 4, create("/c", "", 2));
+            for (int i = 0; i < more.length; i++) {
+                write(storage, 5 + i, more[i]);
+            }
         }
         return only(data, "log.");
     }
@@ -138,6 +144,42 @@ final class FileToolsTest {
         byte[] written = Files.readAllBytes(fixed);
         assertArrayEquals(Arrays.copyOf(sound, written.length), written, "the same as before the damage");
         assertEquals(1, run("log", "-r", "-y", log).exitCode(), "an older result is not written over");
+    }
+
+    @Test
+    void anAclIdCannotForgeOutputLines() throws IOException {
+        Acl forging = new Acl(Permissions.READ, new Id("digest", "user\nFORGED" + (char) 0x1b + "[2J:hash"));
+        Path log = log("files", new Txn.SetAcl("/c", List.of(forging), 1));
+        snapshot("mapdb");
+        for (Run printed : List.of(
+                run("log", log),
+                run("dump", "files:" + directory.resolve("files")),
+                run("dump", "mapdb:" + directory.resolve("converted-mapdb"), "--snapshot"))) {
+            assertTrue(printed.text().contains("user\\u000aFORGED\\u001b[2J"), printed.text());
+        }
+    }
+
+    @Test
+    void aCopyOfALogIsNotMoreReadableThanTheOriginal() throws IOException {
+        Path log = log("files");
+        Files.setPosixFilePermissions(log, PosixFilePermissions.fromString("rw-------"));
+        assertEquals(0, run("log", "-c", "-z", "0x2", log).exitCode());
+        assertEquals(Files.getPosixFilePermissions(log), Files.getPosixFilePermissions(Path.of(log + ".chopped2")));
+    }
+
+    @Test
+    void comparedZnodesArePrintedInTheOrderOfTheirPaths() throws IOException {
+        Path before = only(
+                log("files", create("/a!", "", 3), create("/a!/x", "12", 1)).resolveSibling(""), "snapshot.");
+        Run compared = run("compare", "-l", before, "-r", snapshot("mapdb"), "-b", "0", "-n", "0");
+        assertEquals(
+                List.of("/", "/a", "/a!", "/a!/x", "/a/b"),
+                compared.text()
+                        .lines()
+                        .filter(line -> line.startsWith("Node /"))
+                        .map(line -> line.split(" ", -1)[1])
+                        .toList());
+        assertTrue(compared.has("Count of nodes at depth 2: 4"), compared.text());
     }
 
     @Test
