@@ -249,13 +249,15 @@ class CodeRulesTest {
 
     /**
      * Reason: every thread has a name, an owner and an end; so it comes from the factory that was handed out. Contract tests play
-     * the callers, and callers have threads of their own. So has the client, which lives in programs without a server.
+     * the callers, and callers have threads of their own. So has the client, which lives in programs without a server. The
+     * simulator runs blocking recipes on threads that it schedules and ends itself.
      */
     @Test
     void threadsComeFromTheGivenFactory() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("io.zookit.kernel", "io.zookit.tck", "io.zookit.client")
+                .and(not(named("io.zookit.simulator.SimulatedThread")))
                 .and(not(aProgram()))
                 .should()
                 .callConstructorWhere(

@@ -87,6 +87,7 @@ class LayoutRulesTest {
                             "io.zookit.model",
                             "io.zookit.wire",
                             "io.zookit.client",
+                            "io.zookit.recipes",
                             "io.zookit.tree",
                             "io.zookit.session",
                             "io.zookit.zab",

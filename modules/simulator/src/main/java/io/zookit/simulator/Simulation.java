@@ -34,6 +34,7 @@ public final class Simulation {
     private final Nemesis nemesis;
     private final Operator operator;
     private final FollowingClient follower;
+    private final RecipeClients recipes;
     private final CrashForks forks;
     private final MajorityLoss majorityLoss;
     private boolean majorityLost;
@@ -51,6 +52,7 @@ public final class Simulation {
         nemesis = new Nemesis(world, clients);
         operator = new Operator(world);
         follower = new FollowingClient(world);
+        recipes = new RecipeClients(world);
         forks = new CrashForks(world);
         majorityLoss = new MajorityLoss(world);
     }
@@ -88,6 +90,8 @@ public final class Simulation {
         } catch (StorageException unreadable) {
             String message = "what a server has stored cannot be read: " + unreadable.getMessage();
             throw new SimulationFailure(options, steps, new Violation("L7", message, unreadable));
+        } finally {
+            recipes.close();
         }
         return new SimulationResult(
                 steps,
@@ -104,6 +108,7 @@ public final class Simulation {
         if (!world.agenda.step()) {
             throw new Violation("L1", "nothing more will ever happen");
         }
+        recipes.afterStep();
         if (majorityLost) {
             // Another loss of power could leave a quorum without data: there is one already.
             return;
@@ -124,6 +129,7 @@ public final class Simulation {
         operator.start();
         new SilentReaders(world).start();
         follower.start();
+        recipes.start();
         while (steps < options.steps()) {
             step();
         }
@@ -262,7 +268,7 @@ public final class Simulation {
                                 + clients.stream()
                                         .map(SimulatedClient::outstanding)
                                         .toList()
-                                + " " + follower);
+                                + " " + follower + " " + recipes);
             }
             step();
         }
@@ -274,7 +280,7 @@ public final class Simulation {
                 return false;
             }
         }
-        if (!follower.isDone()) {
+        if (!follower.isDone() || !recipes.isDone()) {
             return false;
         }
         long newest = world.checkers.history().lastZxid();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.Mutant;
+import io.zookit.simulator.mistake.RecipeMistakes;
 import io.zookit.simulator.mistake.StorageMistakes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +66,7 @@ class MutantsTest {
                 dataLost
                         && options.logSyncTransactions() > 0
                         && options.latency().usual() > 500;
-            default -> true;
+            default -> !RecipeMistakes.has(mutant) || RecipeClients.takePartIn(options.seed());
         };
     }
 

@@ -59,6 +59,7 @@ public final class MistakenServers {
         List<Edit> edits = new ArrayList<>(ServerMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(MemberMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(ChangeStreamMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(RecipeMistakes.edits().getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

@@ -83,6 +83,29 @@ public enum Mutant {
     /** A learner that was cut off in the middle of a snapshot believes it was whole. */
     BROKEN_SNAPSHOT_BELIEVED,
 
+    // The recipes and the lease.
+
+    /** The client renews its lease whenever it receives a frame. */
+    LEASE_COUNTED_FROM_RECEIPT,
+    /** A lock or a lead is still certain after it was released. */
+    LOCK_CERTAIN_AFTER_CLOSE,
+    /** The znode of a lock has a name that other libraries do not recognize. */
+    LOCK_HIDDEN_FROM_OTHER_LIBRARIES,
+    /** A shared lock does not wait for the writers of other libraries. */
+    READER_IGNORES_FOREIGN_WRITERS,
+    /** All holders have the same fencing token. */
+    TOKEN_DOES_NOT_INCREASE,
+    /** A put returns normally when the sequential name of its item exists. */
+    PUT_TAKES_ANY_EXISTING_ZNODE_FOR_ITS_OWN,
+    /** A consumer that has released an item can complete it under the claim of the next consumer. */
+    DONE_AFTER_CLOSE_DELETES_ANOTHER_CLAIM,
+    /** A recipe sends an oversized request forever. */
+    RETRIES_WITHOUT_LIMIT,
+    /** A listener receives its first value on the subscribing thread, concurrently with the second. */
+    FIRST_VALUE_DELIVERED_ON_THE_CALLING_THREAD,
+    /** After a lost response, publish takes another client's equal update for its own. */
+    PUBLISH_TAKES_AN_EQUAL_WRITE_FOR_ITS_OWN,
+
     // The replicated state.
 
     /** The state is kept as it is when the log was truncated. */

@@ -1,0 +1,165 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.RecipeApplication.Activity;
+import io.zookit.simulator.RecipeApplication.ForeignLock;
+import io.zookit.simulator.check.RecipeChecker;
+import io.zookit.simulator.world.Chance;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs several {@link RecipeApplication}s in some seeds, injects client faults, and restarts an application whose session has ended. The
+ * applications share the machines of the other clients, so network partitions affect them too.
+ */
+final class RecipeClients {
+    static final int TRACE_ID = 106;
+
+    /** Lower seeds run without recipes, so that a change to a recipe does not alter the runs that are recorded for server mutants. */
+    private static final long FIRST_SEED = 10_000;
+
+    private static final int PERCENT = 25;
+    private static final int APPLICATIONS = 3;
+    private static final int TIMEOUT_MILLIS_MIN = 4 * Ensemble.TICK_MILLIS;
+    private static final int TIMEOUT_MILLIS_MAX = 16 * Ensemble.TICK_MILLIS;
+    private static final long FAULT_INTERVAL_MICROS_MAX = 1_000_000;
+
+    private final World world;
+    private final Chance chance;
+    private final RecipeChecker checker;
+    private final ForeignLock foreignLock;
+    private final List<RecipeApplication> applications = new ArrayList<>();
+    private final List<Activity> activities = new ArrayList<>();
+    private int started;
+    private boolean finished;
+
+    RecipeClients(World world) {
+        this.world = world;
+        chance = world.chance.named("recipe clients");
+        foreignLock = chance.of(List.of(ForeignLock.values()));
+        checker = new RecipeChecker(world.checkers.history(), RecipeApplication.QUEUE);
+    }
+
+    /** Returns whether the recipes take part in a seed. */
+    static boolean takePartIn(long seed) {
+        return seed >= FIRST_SEED && new Chance(seed).named("recipes").percent(PERCENT);
+    }
+
+    void start() {
+        if (!takePartIn(world.options.seed())) {
+            return;
+        }
+        // A run is short, so each one concentrates on one recipe to create contention.
+        List<Activity> focus = chance.of(List.of(
+                List.of(Activity.EXCLUSIVE_LOCK, Activity.SHARED_LOCK, Activity.FOREIGN_LOCK),
+                List.of(Activity.ELECTION, Activity.ELECTION, Activity.NUMBER),
+                List.of(Activity.PUT, Activity.TAKE, Activity.TAKE),
+                List.of(Activity.PUBLISH, Activity.PUBLISH, Activity.FOLLOW)));
+        activities.addAll(List.of(Activity.values()));
+        for (int i = 0; i < Activity.values().length; i++) {
+            activities.addAll(focus);
+        }
+        for (int i = 0; i < APPLICATIONS; i++) {
+            applications.add(launch(i));
+        }
+        world.again(() -> chance.between(1, FAULT_INTERVAL_MICROS_MAX), () -> world.healed, () -> {
+            int victim = chance.below(APPLICATIONS);
+            if (chance.percent(10)) {
+                world.trace(TRACE_ID, "recipe process killed", victim, 0);
+                restart(victim);
+            } else {
+                injectFault(applications.get(victim).process());
+            }
+        });
+    }
+
+    private RecipeApplication launch(int index) {
+        String name = "application" + ++started;
+        int machine = world.options.servers() + index % (world.options.clients() + 1);
+        int timeout = world.healed ? TIMEOUT_MILLIS_MAX : (int) chance.between(TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
+        RecipeApplication application = new RecipeApplication(world, this, chance.named(name), name, machine, timeout);
+        application.process().start();
+        return application;
+    }
+
+    private void restart(int index) {
+        applications.get(index).kill();
+        applications.set(index, launch(index));
+    }
+
+    RecipeChecker checker() {
+        return checker;
+    }
+
+    ForeignLock foreignLock() {
+        return foreignLock;
+    }
+
+    Activity nextActivity() {
+        return chance.of(activities);
+    }
+
+    /** Injects a fault that may outlast the session, and returns its duration in microseconds. */
+    long injectFault(ClientProcess process) {
+        long timeoutMicros = process.timeoutMillis() * 1_000L;
+        long micros = chance.between(0, chance.coin() ? timeoutMicros / 2 : 2 * timeoutMicros);
+        switch (chance.below(4)) {
+            case 0 -> {
+                world.trace(TRACE_ID, micros > timeoutMicros ? "recipe long pause" : "recipe pause", micros, 0);
+                process.pause(micros);
+            }
+            case 1 -> {
+                world.trace(TRACE_ID, "recipe requests stall", micros, 0);
+                process.stall(true, micros);
+            }
+            case 2 -> {
+                world.trace(TRACE_ID, "recipe responses stall", micros, 0);
+                process.stall(false, micros);
+            }
+            default -> {
+                world.trace(TRACE_ID, "recipe connection cut", 0, 0);
+                process.cut();
+            }
+        }
+        return micros;
+    }
+
+    /** Checks the invariants and advances the applications' life cycle. Call this after every step. */
+    void afterStep() {
+        if (applications.isEmpty()) {
+            return;
+        }
+        checker.check();
+        for (int i = 0; i < applications.size(); i++) {
+            RecipeApplication application = applications.get(i);
+            application.check();
+            if (!finished && application.process().hasExited()) {
+                restart(i);
+            }
+        }
+        if (finished && applications.stream().allMatch(each -> each.process().hasExited())) {
+            close();
+        }
+    }
+
+    /** Returns whether all applications have passed their final checks, after which they close their sessions. */
+    boolean areFinished() {
+        finished = finished || (applications.stream().allMatch(RecipeApplication::isSettled) && checker.isQueueEmpty());
+        return finished;
+    }
+
+    /** Returns whether no application is running. */
+    boolean isDone() {
+        return applications.isEmpty();
+    }
+
+    /** Ends all threads. */
+    void close() {
+        applications.forEach(RecipeApplication::kill);
+        applications.clear();
+    }
+
+    @Override
+    public String toString() {
+        return "recipe clients " + applications;
+    }
+}
