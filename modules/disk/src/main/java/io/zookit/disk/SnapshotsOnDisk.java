@@ -94,6 +94,17 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
         return kept.isEmpty() ? 0 : kept.get(kept.size() - 1);
     }
 
+    @Override
+    public boolean deleteAfter(long zxid) {
+        for (long existing : zxids()) {
+            if (existing > zxid) {
+                deleteFiles(existing);
+                sound.remove(existing);
+            }
+        }
+        return true;
+    }
+
     /**
      * Reads snapshots, the newest first, until enough of them are sound; a purge does not read these again.
      *

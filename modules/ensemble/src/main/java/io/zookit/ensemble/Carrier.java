@@ -133,6 +133,18 @@ final class Carrier implements ZabEffects {
     }
 
     @Override
+    public void discardsHistoryFor(long serverId) {
+        LOG.warn(
+                "Discarding this server's history: it holds only sessions and conflicts with the history of server {}. Its sessions expire",
+                serverId);
+    }
+
+    @Override
+    public void discardHistory() {
+        storage.discard();
+    }
+
+    @Override
     public void reload() {
         storage.reload();
     }
@@ -195,11 +207,28 @@ final class Carrier implements ZabEffects {
 
     @Override
     public void touched(long link, List<QuorumMessage.TouchedSession> sessions) {
-        replica.touched(
-                link,
-                sessions.stream()
-                        .map(session -> new TouchedSession(session.sessionId(), session.timeoutMillis()))
-                        .toList());
+        replica.touched(link, fromWire(sessions));
+    }
+
+    private static List<TouchedSession> fromWire(List<QuorumMessage.TouchedSession> sessions) {
+        return sessions.stream()
+                .map(session -> new TouchedSession(session.sessionId(), session.timeoutMillis()))
+                .toList();
+    }
+
+    @Override
+    public void sessionFencingEnabled(long previousEpoch) {
+        replica.sessionFencingEnabled(previousEpoch);
+    }
+
+    @Override
+    public void leasesRequested(long link, List<QuorumMessage.TouchedSession> sessions) {
+        replica.leasesRequested(link, fromWire(sessions));
+    }
+
+    @Override
+    public void leasesRenewed(List<Long> refused) {
+        replica.leasesRenewed(refused);
     }
 
     @Override

@@ -7,11 +7,13 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.EmptyVote;
 import io.zookit.zab.LearnerCounts;
 import io.zookit.zab.Membership;
 import io.zookit.zab.ZabNode;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -258,6 +260,24 @@ public final class EnsembleMember implements EnsembleConsensus {
     @Override
     public void touched(long sessionId, int timeoutMillis) {
         request(node -> node.touched(sessionId, timeoutMillis));
+    }
+
+    @Override
+    public void renewLeases(List<TouchedSession> sessions) {
+        List<QuorumMessage.TouchedSession> onWire = sessions.stream()
+                .map(session -> new QuorumMessage.TouchedSession(session.sessionId(), session.timeoutMillis()))
+                .toList();
+        request(node -> node.renewLeases(onWire));
+    }
+
+    @Override
+    public void confirmLeasesFor(long learner, List<Long> refused) {
+        request(node -> node.confirmLeasesFor(learner, refused));
+    }
+
+    @Override
+    public void confirmLeases(List<Long> refused) {
+        request(node -> node.confirmLeases(refused));
     }
 
     @Override

@@ -105,7 +105,7 @@ final class SnapshotReceipt implements Incoming {
         } catch (RuntimeException e) {
             throw failure(e);
         }
-        bridge.install(zxid);
+        bridge.install(zxid, znodes == null || znodes.found());
     }
 
     private IOException failure(RuntimeException e) {

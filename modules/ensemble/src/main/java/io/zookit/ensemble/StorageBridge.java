@@ -95,6 +95,13 @@ final class StorageBridge {
         });
     }
 
+    void discard() {
+        onLogThread(() -> {
+            history.discard();
+            report(node -> node.truncated(0));
+        });
+    }
+
     void reload() {
         afterReload = ZabNode::stateReloaded;
         replica.reload();
@@ -110,11 +117,11 @@ final class StorageBridge {
      * is empty leaves it in a state that the next start completes, or one in which nothing has happened yet
      * ({@link StoredHistory#finishInstallation}). Called on the thread that has received it.
      */
-    void install(long zxid) {
+    void install(long zxid, boolean hasWrites) {
         loop.execute(() -> onLogThread(() -> {
             storage.log().truncateAfter(0);
             loop.execute(() -> {
-                afterReload = node -> node.snapshotInstalled(zxid);
+                afterReload = node -> node.snapshotInstalled(zxid, hasWrites);
                 replica.reload();
             });
         }));

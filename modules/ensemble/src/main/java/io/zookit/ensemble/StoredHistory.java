@@ -66,7 +66,14 @@ public final class StoredHistory {
      */
     public StoredState read(EmptyVote emptyVote) {
         return new StoredState(
-                acceptedEpoch(), currentEpoch(), history(), emptyVote, unsynced(), committedZxid(), origin());
+                acceptedEpoch(),
+                currentEpoch(),
+                history(),
+                emptyVote,
+                unsynced(),
+                committedZxid(),
+                origin(),
+                WrittenZnodes.firstWriteZxid(storage));
     }
 
     /** Snapshots hold committed transactions only, so the newest one may say more than the mark. */
@@ -203,6 +210,18 @@ public final class StoredHistory {
         storage.log().truncateAfter(nothingStays ? 0 : zxid);
         long last = storage.log().lastZxid();
         Check.state(last == (nothingStays ? 0 : zxid), "the log ends with " + Zxid.text(last) + " after it was cut");
+    }
+
+    /** Durably removes the whole history. The log goes first, so a crash leaves a snapshot without a gap after it. On the log thread. */
+    void discard() {
+        storage.log().truncateAfter(0);
+        if (!storage.snapshots().deleteAfter(0)) {
+            throw new StorageException(
+                    storage.location()
+                            + ": the storage plugin cannot delete snapshots. They hold only sessions; clear this server's data"
+                            + " directories and restart it",
+                    null);
+        }
     }
 
     /**

@@ -2,23 +2,19 @@ package io.zookit.ensemble;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
-import io.zookit.model.Txn;
 import io.zookit.model.ZnodePath;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
-import io.zookit.wire.JuteReader;
-import io.zookit.wire.TxnCodec;
+import io.zookit.zab.FirstWrite;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a client has ever written to a history. Every state after the first write shows it: in the znode, or, if that was
- * deleted, in the one above. Sessions are no writes, and the list of members is none either, since its version may come from a file.
- *
- * <p>Passes on the content of a snapshot, and looks at it on the way.
+ * Detects whether a client has ever written to a history ({@link FirstWrite}). Every state after the first write shows it, either in the znode or, if
+ * that was deleted, in its parent. As a sink, it inspects a snapshot while passing it on.
  */
 final class WrittenZnodes implements SnapshotSink {
     private final @Nullable SnapshotSink next;
@@ -47,10 +43,12 @@ final class WrittenZnodes implements SnapshotSink {
 
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        boolean untouched = stat.czxid() == 0 && stat.mzxid() == 0 && stat.pzxid() == 0;
+        boolean untouched = stat.czxid() == 0 && stat.mzxid() == 0 && stat.pzxid() == 0 && stat.aversion() == 0;
         found |= !untouched && !path.equals(ZnodePath.CONFIG);
         if (next != null) {
             next.node(path, data, acl, stat);
+        } else if (found) {
+            throw new WriteFound();
         }
     }
 
@@ -76,8 +74,7 @@ final class WrittenZnodes implements SnapshotSink {
     static boolean areIn(Storage storage, long throughZxid) {
         try (LogReader reader = storage.log().read(0)) {
             while (reader.next() && reader.zxid() <= throughZxid) {
-                if (isWrite(TxnCodec.read(new JuteReader(reader.record().duplicate()))
-                        .txn())) {
+                if (FirstWrite.isWrite(reader.record())) {
                     return true;
                 }
             }
@@ -85,24 +82,55 @@ final class WrittenZnodes implements SnapshotSink {
         return storage.snapshots().zxids().stream().anyMatch(zxid -> areInSnapshot(storage, zxid));
     }
 
+    /**
+     * Returns an upper bound for the zxid of the first write in a storage, or {@link FirstWrite#NO_ZXID}. It reads the newest snapshot and the log
+     * after it only up to the first write.
+     */
+    static long firstWriteZxid(Storage storage) {
+        long afterZxid = 0;
+        for (long zxid : storage.snapshots().zxids()) {
+            WrittenZnodes written = new WrittenZnodes(null);
+            boolean complete = written.scan(storage, zxid);
+            if (written.found()) {
+                return zxid;
+            }
+            if (complete) {
+                afterZxid = zxid;
+                break;
+            }
+        }
+        try (LogReader reader = storage.log().read(afterZxid)) {
+            while (reader.next()) {
+                if (FirstWrite.isWrite(reader.record())) {
+                    return reader.zxid();
+                }
+            }
+        }
+        return FirstWrite.NO_ZXID;
+    }
+
     private static boolean areInSnapshot(Storage storage, long zxid) {
         WrittenZnodes written = new WrittenZnodes(null);
-        try {
-            storage.snapshots().read(zxid, written);
-        } catch (CorruptStorageException damaged) {
-            // What was read before the damage counts; the server stands on an older snapshot, which is looked at as
-            // well.
-            return written.found();
-        }
+        written.scan(storage, zxid);
         return written.found();
     }
 
-    private static boolean isWrite(Txn txn) {
-        if (txn instanceof Txn.Multi multi) {
-            return !multi.isRejected() && multi.parts().stream().anyMatch(WrittenZnodes::isWrite);
+    /** Reads a snapshot up to its first write. Returns false if it was not read to its end; recovery skips a corrupt snapshot as well. */
+    private boolean scan(Storage storage, long zxid) {
+        try {
+            storage.snapshots().read(zxid, this);
+            return true;
+        } catch (WriteFound | CorruptStorageException incomplete) {
+            return false;
         }
-        return txn instanceof Txn.Create
-                || txn instanceof Txn.Delete
-                || (txn instanceof Txn.SetData set && !set.path().equals(ZnodePath.CONFIG));
+    }
+
+    /** Ends a scan early; a sink has no other way to do that. */
+    private static final class WriteFound extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        WriteFound() {
+            super(null, null, false, false);
+        }
     }
 }

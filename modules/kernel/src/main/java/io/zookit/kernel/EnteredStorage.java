@@ -144,6 +144,11 @@ final class EnteredStorage implements Storage {
         public long retain(int count) {
             return context.call(() -> given.retain(count));
         }
+
+        @Override
+        public boolean deleteAfter(long zxid) {
+            return context.call(() -> given.deleteAfter(zxid));
+        }
     }
 
     private record Values(ValueStore given, ContextLoader context) implements ValueStore {

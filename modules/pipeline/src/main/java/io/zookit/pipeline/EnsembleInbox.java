@@ -19,6 +19,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -42,6 +43,9 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
     private final Fatal fatal;
 
     private Role role = Role.LOOKING;
+
+    /** Set by {@link #sessionFencingEnabled} for the next role. */
+    private OptionalLong previousEpoch = OptionalLong.empty();
     /** The newest zxid given to the log. It may be too high after the log was cut; that does no harm, as what follows has a newer epoch. */
     private long loggedZxid;
 
@@ -96,7 +100,9 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
         long committed = commit.committedZxid();
         if (changed != Role.LOOKING) {
             snapshots.resume();
-            inbox.put(() -> stages.role().changes().begin(changed, epoch, committed));
+            OptionalLong fencing = previousEpoch;
+            previousEpoch = OptionalLong.empty();
+            inbox.put(() -> stages.role().changes().begin(changed, epoch, committed, fencing));
         } else if (before != Role.LOOKING) {
             long logged = loggedZxid;
             AtomicBoolean ended = new AtomicBoolean();
@@ -173,7 +179,22 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void revalidated(long sessionId, boolean valid) {
-        leave(() -> stages.sessions().connects().revalidated(sessionId, valid));
+        putWhenApplied(() -> stages.sessions().connects().revalidated(sessionId, valid));
+    }
+
+    @Override
+    public void sessionFencingEnabled(long epoch) {
+        previousEpoch = OptionalLong.of(epoch);
+    }
+
+    @Override
+    public void leasesRequested(long link, List<TouchedSession> sessions) {
+        leave(() -> leader.leasesRequested(link, sessions));
+    }
+
+    @Override
+    public void leasesRenewed(List<Long> refused) {
+        leave(() -> stages.sessions().leases().renewed(refused));
     }
 
     /** Has the owner do something that depends on everything that is committed now. */

@@ -54,6 +54,8 @@ import io.zookit.pipeline.request.TransactionStep;
 import io.zookit.pipeline.schedule.Turns;
 import io.zookit.pipeline.session.ConnectStep;
 import io.zookit.pipeline.session.LocalSessionStep;
+import io.zookit.pipeline.session.SessionLeases;
+import io.zookit.pipeline.session.SessionMoves;
 import io.zookit.pipeline.session.SessionNames;
 import io.zookit.pipeline.session.SessionStep;
 import io.zookit.pipeline.session.SessionSteps;
@@ -171,12 +173,12 @@ public final class StagesBuilder {
                 requests.propose(),
                 requests.answers(),
                 sessions.all(),
+                sessions.moves(),
                 access,
                 new DigestLog(options.digest(), recovered.inStep()),
                 parts.audit());
         StorageSteps storage = new StorageSteps(log, snapshots(log), freeSpace);
-        RoleSteps role =
-                role(arrival.accept(), apply, requests, sessions.all(), ensemble, storage.snapshots(), recovery);
+        RoleSteps role = role(arrival.accept(), apply, requests, sessions, ensemble, storage.snapshots(), recovery);
         return new Stages(
                 server, arrival, prepare, route, requests, sessions, ensemble, apply, role, storage, bites, words);
     }
@@ -185,7 +187,7 @@ public final class StagesBuilder {
             AcceptStage accept,
             ApplyStage apply,
             RequestSteps requests,
-            SessionStep sessions,
+            SessionSteps sessions,
             EnsembleSteps ensemble,
             Snapshots snapshots,
             Supplier<Recovery.Recovered> recovery) {
@@ -282,11 +284,13 @@ public final class StagesBuilder {
                 ensemble,
                 requests.propose(),
                 replies);
-        SessionStep all = new SessionStep(
-                server, local, ensemble, requests.propose(), replies, parts.expiry(), parts.passwords());
+        SessionLeases leases = new SessionLeases(server, consensus, requests.hold());
+        SessionStep all = new SessionStep(server, local, ensemble, requests, leases, parts.expiry(), parts.passwords());
+        SessionMoves moves = new SessionMoves(server, all, ensemble, replies, parts.sessionIds());
         ConnectStep connects = new ConnectStep(
                 server,
                 all,
+                moves,
                 local,
                 ensemble,
                 requests.propose(),
@@ -294,7 +298,7 @@ public final class StagesBuilder {
                 new SessionNames(parts.sessionIds(), parts.passwords()),
                 new ConnectGate(new TokenBucket(limits.connections(), parts.random()), bites),
                 options);
-        return new SessionSteps(connects, all, local);
+        return new SessionSteps(connects, all, local, moves, leases);
     }
 
     private Snapshots snapshots(LogStage log) {

@@ -37,7 +37,7 @@ public final class StateView {
 
     /** How many clients wait for the leader's word. */
     public int waiting() {
-        return stages.ensemble().learner().waiting();
+        return stages.ensemble().learner().waiting() + stages.sessions().moves().waiting();
     }
 
     /** Since when it has its role, or looks for a leader, in milliseconds of the monotonic clock. */

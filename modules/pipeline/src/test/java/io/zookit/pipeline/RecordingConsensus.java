@@ -7,16 +7,19 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** A consensus that writes down what it is asked to do, one line each. */
 public final class RecordingConsensus implements EnsembleConsensus {
     private final List<String> said = new ArrayList<>();
+    private ForwardedRequest lastForwarded;
 
     /** What was asked since the last time. */
     public List<String> said() {
@@ -31,6 +34,11 @@ public final class RecordingConsensus implements EnsembleConsensus {
 
     public RecordingConsensus() {}
 
+    /** Returns the newest request that was forwarded to the leader. */
+    public ForwardedRequest lastForwarded() {
+        return lastForwarded;
+    }
+
     @Override
     public void start(Replica replica, long lastZxid) {}
 
@@ -43,7 +51,9 @@ public final class RecordingConsensus implements EnsembleConsensus {
 
     @Override
     public void forward(ForwardedRequest request) {
-        said.add("forward " + OpCode.ofCode(request.opCode()) + session(request.sessionId()));
+        OpCode code = OpCode.ofCode(request.opCode());
+        said.add("forward " + (code == null ? "MOVE" : code) + session(request.sessionId()));
+        lastForwarded = request;
     }
 
     @Override
@@ -66,6 +76,22 @@ public final class RecordingConsensus implements EnsembleConsensus {
 
     @Override
     public void syncFor(long learner) {}
+
+    @Override
+    public void renewLeases(List<TouchedSession> sessions) {
+        said.add("renew"
+                + sessions.stream().map(each -> session(each.sessionId())).collect(Collectors.joining()));
+    }
+
+    @Override
+    public void confirmLeasesFor(long learner, List<Long> refused) {
+        said.add("confirm for " + learner + " without " + refused);
+    }
+
+    @Override
+    public void confirmLeases(List<Long> refused) {
+        said.add("confirm without " + refused);
+    }
 
     @Override
     public MembershipAnswer changeMembers(MembershipRequest request, long zxid) {

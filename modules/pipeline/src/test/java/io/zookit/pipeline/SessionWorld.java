@@ -1,8 +1,10 @@
 package io.zookit.pipeline;
 
 import io.zookit.model.Acl;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.LimitBites;
 import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.audit.AuditLog;
@@ -30,10 +32,15 @@ import io.zookit.pipeline.log.Logged;
 import io.zookit.pipeline.log.RecordRing;
 import io.zookit.pipeline.replica.ApplyStage;
 import io.zookit.pipeline.request.AnswerStep;
+import io.zookit.pipeline.request.CommitStage;
+import io.zookit.pipeline.request.HoldStep;
 import io.zookit.pipeline.request.ProposeStage;
+import io.zookit.pipeline.request.RequestSteps;
 import io.zookit.pipeline.request.TransactionStep;
 import io.zookit.pipeline.session.ConnectStep;
 import io.zookit.pipeline.session.LocalSessionStep;
+import io.zookit.pipeline.session.SessionLeases;
+import io.zookit.pipeline.session.SessionMoves;
 import io.zookit.pipeline.session.SessionNames;
 import io.zookit.pipeline.session.SessionStep;
 import io.zookit.pipeline.setup.NewSessions;
@@ -45,10 +52,12 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
 import io.zookit.session.SessionTable;
+import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.TxnCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +85,10 @@ public final class SessionWorld {
     public final LocalSessionStep localSessions;
     public final SessionStep sessions;
     public final ConnectStep connects;
+    public final HoldStep hold;
+    public final RequestSteps requests;
+    public final SessionLeases leases;
+    public final SessionMoves moves;
     public final ApplyStage apply;
     public final ProposeStage propose;
     public final TransactionStep transactions;
@@ -110,10 +123,15 @@ public final class SessionWorld {
         leader = new LeaderStep(server, consensus, propose, transactions, replies, expiry, ids, kind);
         EnsembleSteps ensemble = new EnsembleSteps(learner, leader);
         localSessions = new LocalSessionStep(server, kind, expiry, ids, ensemble, propose, replies);
-        sessions = new SessionStep(server, localSessions, ensemble, propose, replies, expiry, passwords);
+        hold = new HoldStep(replies.unread(), answers, inFlight, propose, bites, DecodeStageTest.options());
+        requests = new RequestSteps(hold, transactions, propose, new CommitStage(() -> {}, 0), answers, replies);
+        leases = new SessionLeases(server, consensus, hold);
+        sessions = new SessionStep(server, localSessions, ensemble, requests, leases, expiry, passwords);
+        moves = new SessionMoves(server, sessions, ensemble, replies, ids);
         connects = new ConnectStep(
                 server,
                 sessions,
+                moves,
                 localSessions,
                 ensemble,
                 propose,
@@ -121,7 +139,8 @@ public final class SessionWorld {
                 new SessionNames(ids, passwords),
                 new ConnectGate(new TokenBucket(ConnectionRate.UNLIMITED, new Random(1)), bites),
                 options(DecodeStageTest.options()));
-        apply = new ApplyStage(server, propose, answers, sessions, access, new DigestLog(true, true), AuditLog.off());
+        apply = new ApplyStage(
+                server, propose, answers, sessions, moves, access, new DigestLog(true, true), AuditLog.off());
         turn();
     }
 
@@ -214,6 +233,13 @@ public final class SessionWorld {
         return Request.decode(operation, xid, ByteBuffer.wrap(body), 0, true);
     }
 
+    /** Returns a request without a body, or with one that names the root, that is received now. */
+    public Request receive(OpCode code) {
+        Operation<?> operation = Objects.requireNonNull(new Operations().find(code.code()));
+        byte[] root = {0, 0, 0, 1, '/', 0};
+        return Request.decode(operation, 1, ByteBuffer.wrap(root), clock.monotonicNanos(), true);
+    }
+
     /** The body of a request to create a znode. */
     public static byte[] create(String path, boolean ephemeral) {
         return create(path, ephemeral, 0);
@@ -248,5 +274,25 @@ public final class SessionWorld {
     /** Everything that was proposed is committed. */
     public void commit() {
         apply.applyUpTo(propose.lastZxid());
+    }
+
+    /** Logs a transaction of the leader at this learner, without applying it. */
+    public void logFromLeader(long sessionId, int cxid, Txn txn) {
+        TxnHeader header = propose.nextHeader(sessionId, cxid);
+        JuteWriter record = new JuteWriter(64);
+        TxnCodec.write(record, header, txn, null);
+        learner.logged(header.zxid(), record.toByteArray());
+    }
+
+    /** Logs and applies a transaction of the leader at this learner. */
+    public void commitFromLeader(long sessionId, int cxid, Txn txn) {
+        logFromLeader(sessionId, cxid, txn);
+        commit();
+    }
+
+    /** Commits the move that this learner has just requested. */
+    public void commitMove() {
+        ForwardedRequest move = consensus.lastForwarded();
+        commitFromLeader(move.sessionId(), move.cxid(), new Txn.Rejected(ErrorCode.SESSION_MOVED.code()));
     }
 }

@@ -14,6 +14,7 @@ public final class Session<C> {
     private boolean local;
     private boolean closing;
     private @Nullable C connection;
+    private int generation;
 
     private Session(long id, int timeoutMillis, boolean local) {
         Check.state(id != 0, "0 is the id of no session");
@@ -96,9 +97,26 @@ public final class Session<C> {
      * @return the connection that had it until now, to be closed by the caller; {@code null} when none had
      */
     public @Nullable C attach(C newer) {
-        C before = connection;
+        C before = revoke();
         connection = newer;
         return before;
+    }
+
+    /**
+     * Takes the session away from every connection that has served it so far, including closed ones whose requests are still queued.
+     *
+     * @return the current connection, which the caller must close; {@code null} if there is none
+     */
+    public @Nullable C revoke() {
+        C before = connection;
+        connection = null;
+        generation++;
+        return before;
+    }
+
+    /** Returns a number that changes with every {@link #attach} and {@link #revoke}. Only a connection of this generation may act for the session. */
+    public int generation() {
+        return generation;
     }
 
     /**

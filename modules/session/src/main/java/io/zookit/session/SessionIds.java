@@ -19,6 +19,11 @@ public final class SessionIds {
         serverByte = next >>> SERVER_SHIFT;
     }
 
+    /** Returns the high byte of the ids that this server issues, 0 to 255. */
+    public int serverByte() {
+        return (int) serverByte;
+    }
+
     /** Whether an id is of the kind that this server gives out. */
     public boolean isOurs(long sessionId) {
         return sessionId >>> SERVER_SHIFT == serverByte;

@@ -11,9 +11,11 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The member of one process as its pipeline sees it; the world and its checkers hear what the pipeline says to it. */
@@ -42,7 +44,9 @@ final class SimulatedConsensus implements EnsembleConsensus {
         StoredTxn txn = new StoredTxn(zxid, record);
         world.checkers.tell(checker -> checker.proposes(server, txn));
         LoggedTxn proposed = TxnCodec.read(JuteReader.of(record));
-        if (proposed.txn() instanceof Txn.Rejected rejected && rejected.code() == ErrorCode.SESSION_MOVED.code()) {
+        if (proposed.txn() instanceof Txn.Rejected rejected
+                && rejected.code() == ErrorCode.SESSION_MOVED.code()
+                && proposed.header().cxid() > 0) {
             world.trace(server.id(), "session moved", proposed.header().sessionId(), 0);
         }
         if (proposed.txn() instanceof Txn.CloseSession && proposed.header().cxid() == 0) {
@@ -85,6 +89,21 @@ final class SimulatedConsensus implements EnsembleConsensus {
     @Override
     public void touched(long sessionId, int timeoutMillis) {
         member.touched(sessionId, timeoutMillis);
+    }
+
+    @Override
+    public void renewLeases(List<TouchedSession> sessions) {
+        member.renewLeases(sessions);
+    }
+
+    @Override
+    public void confirmLeasesFor(long learner, List<Long> refused) {
+        member.confirmLeasesFor(learner, refused);
+    }
+
+    @Override
+    public void confirmLeases(List<Long> refused) {
+        member.confirmLeases(refused);
     }
 
     @Override

@@ -110,6 +110,21 @@ final class WitnessedReplica implements EnsembleReplica {
     }
 
     @Override
+    public void sessionFencingEnabled(long previousEpoch) {
+        shipped.sessionFencingEnabled(previousEpoch);
+    }
+
+    @Override
+    public void leasesRequested(long learner, List<TouchedSession> sessions) {
+        shipped.leasesRequested(learner, sessions);
+    }
+
+    @Override
+    public void leasesRenewed(List<Long> refused) {
+        shipped.leasesRenewed(refused);
+    }
+
+    @Override
     public void membershipChanged(String text) {
         world.trace.say("server " + server.id() + " goes by " + text.replace("\n", " "));
         shipped.membershipChanged(text);

@@ -148,6 +148,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
             public long retain(int kept) {
                 return answered(() -> snapshots.retain(kept));
             }
+
+            @Override
+            public boolean deleteAfter(long zxid) {
+                return answered(() -> snapshots.deleteAfter(zxid));
+            }
         };
     }
 

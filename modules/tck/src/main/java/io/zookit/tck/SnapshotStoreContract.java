@@ -206,6 +206,19 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    void deleteAfterRemovesNewerSnapshotsOrChangesNothing() {
+        for (long zxid = 10; zxid <= 30; zxid += 10) {
+            write(zxid, 20);
+        }
+        assertTrue(snapshots().deleteAfter(30));
+        List<Long> left = snapshots().deleteAfter(10) ? List.of(10L) : List.of(30L, 20L, 10L);
+        assertEquals(left, snapshots().zxids());
+        fixture().reopen();
+        assertEquals(left, snapshots().zxids());
+        assertReadable(10, 20);
+    }
+
+    @Test
     void aFailedWriteIsReportedAndLeavesTheOldSnapshot() {
         needs(StorageCapability.FAIL_WRITES);
         needs(StorageCapability.CRASH);

@@ -13,6 +13,12 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
     /** The form of the protocol that is spoken here. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
+    /**
+     * A flag in the protocol version: the learner supports {@link QuorumMessage.SessionFencing}. Leaders without the extension only compare the
+     * version with {@link #PROTOCOL_VERSION} as a lower bound, so they ignore the flag.
+     */
+    public static final int SESSION_FENCING = 1 << 30;
+
     private static final int ID_BYTES = 8;
     private static final int VERSION_BYTES = 12;
     private static final int COMPLETE_BYTES = 20;
@@ -35,6 +41,11 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
         int version = data.length >= VERSION_BYTES ? reader.readInt() : 1;
         long configVersion = data.length >= COMPLETE_BYTES ? reader.readLong() : 0;
         return new LearnerInfo(serverId, version, configVersion);
+    }
+
+    /** Returns whether the learner has set {@link #SESSION_FENCING}. */
+    public boolean supportsSessionFencing() {
+        return (protocolVersion & SESSION_FENCING) != 0;
     }
 
     void write(JuteWriter writer) {

@@ -33,6 +33,11 @@ public final class QuorumCodec {
     private static final int ACK_EPOCH = 18;
     private static final int INFORM_AND_ACTIVATE = 19;
 
+    // Zookit extensions, well above the packet types of Apache ZooKeeper.
+    private static final int SESSION_FENCING = 1001;
+    private static final int RENEW_LEASES = 1002;
+    private static final int LEASES_RENEWED = 1003;
+
     private static final long NO_ZXID = -1;
     private static final int ZXID = 4;
     private static final int DATA_LENGTH = 12;
@@ -151,6 +156,9 @@ public final class QuorumCodec {
                 JuteReader reader = JuteReader.of(required(data, "INFORMANDACTIVATE"));
                 yield new QuorumMessage.InformAndActivate(zxid, reader.readLong(), reader.readRaw(reader.remaining()));
             }
+            case SESSION_FENCING -> new QuorumMessage.SessionFencing(Zxid.epoch(zxid));
+            case RENEW_LEASES -> new QuorumMessage.RenewLeases(touched(required(data, "RENEWLEASES")));
+            case LEASES_RENEWED -> new QuorumMessage.LeasesRenewed(sessionIds(required(data, "LEASESRENEWED")));
             default -> new QuorumMessage.Unknown(type);
         };
     }
@@ -185,6 +193,15 @@ public final class QuorumCodec {
         return sessions;
     }
 
+    private static List<Long> sessionIds(byte[] data) {
+        JuteReader reader = JuteReader.of(data);
+        List<Long> ids = new ArrayList<>(data.length / Long.BYTES);
+        while (reader.remaining() > 0) {
+            ids.add(reader.readLong());
+        }
+        return ids;
+    }
+
     private static QuorumMessage revalidation(byte[] data) {
         JuteReader reader = JuteReader.of(data);
         long sessionId = reader.readLong();
@@ -208,7 +225,13 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.Ping ping) {
             bare(writer, PING, ping.zxid());
         } else if (message instanceof QuorumMessage.Pong pong) {
-            writePong(writer, pong);
+            writeSessions(writer, PING, pong.zxid(), pong.sessions());
+        } else if (message instanceof QuorumMessage.RenewLeases renew) {
+            writeSessions(writer, RENEW_LEASES, NO_ZXID, renew.sessions());
+        } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
+            head(writer, LEASES_RENEWED, NO_ZXID, renewed.refused().size() * Long.BYTES);
+            renewed.refused().forEach(writer::writeLong);
+            noIds(writer);
         } else if (message instanceof QuorumMessage.Sync) {
             bare(writer, SYNC, 0);
         } else if (message instanceof QuorumMessage.Revalidate revalidate) {
@@ -246,6 +269,8 @@ public final class QuorumCodec {
             data(writer, NEW_LEADER, Zxid.of(leader.epoch(), 0), leader.config());
         } else if (message instanceof QuorumMessage.UpToDate) {
             bare(writer, UP_TO_DATE, NO_ZXID);
+        } else if (message instanceof QuorumMessage.SessionFencing fencing) {
+            bare(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0));
         } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
             head(writer, COMMIT_AND_ACTIVATE, activate.zxid(), 8);
             writer.writeLong(activate.designatedLeader());
@@ -278,9 +303,9 @@ public final class QuorumCodec {
         }
     }
 
-    private static void writePong(JuteWriter writer, QuorumMessage.Pong pong) {
-        head(writer, PING, pong.zxid(), pong.sessions().size() * TOUCHED_SESSION_BYTES);
-        for (TouchedSession session : pong.sessions()) {
+    private static void writeSessions(JuteWriter writer, int type, long zxid, List<TouchedSession> sessions) {
+        head(writer, type, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
+        for (TouchedSession session : sessions) {
             writer.writeLong(session.sessionId());
             writer.writeInt(session.timeoutMillis());
         }

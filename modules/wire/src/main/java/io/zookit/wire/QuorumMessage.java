@@ -124,6 +124,24 @@ public sealed interface QuorumMessage {
     /** Leader to learner: whether it may. */
     record Revalidated(long sessionId, boolean valid) implements QuorumMessage {}
 
+    /**
+     * Leader to learner, directly before {@link UpToDate}: this leader logs every session move as a transaction and accepts {@link RenewLeases}. A
+     * Zookit extension, sent only to a learner that has set {@link LearnerInfo#SESSION_FENCING}.
+     *
+     * @param previousEpoch the leader's current epoch before this one; no epoch between the two has committed a transaction
+     */
+    record SessionFencing(long previousEpoch) implements QuorumMessage {}
+
+    /** Learner to leader: restart the timeout of these sessions. A Zookit extension, sent only after {@link SessionFencing}. */
+    record RenewLeases(List<TouchedSession> sessions) implements QuorumMessage {}
+
+    /**
+     * Leader to learner: the response to the oldest {@link RenewLeases}, sent after a quorum has confirmed the leader.
+     *
+     * @param refused the ids of the sessions that were not renewed, because they are unknown or closing
+     */
+    record LeasesRenewed(List<Long> refused) implements QuorumMessage {}
+
     /** A packet of a type this version does not know; both sides ignore it. */
     record Unknown(int type) implements QuorumMessage {}
 }

@@ -156,6 +156,23 @@ class CapturedQuorumTest {
         assertNull(QuorumCodec.read(bytes, DATA_BYTES_MAX));
     }
 
+    @Test
+    void extensionPacketsAreReadAsTheyWereWritten() {
+        for (QuorumMessage message : List.of(
+                new QuorumMessage.SessionFencing(7),
+                new QuorumMessage.RenewLeases(List.of()),
+                new QuorumMessage.RenewLeases(
+                        List.of(new QuorumMessage.TouchedSession(-5, 4_000), new QuorumMessage.TouchedSession(6, 1))),
+                new QuorumMessage.LeasesRenewed(List.of()),
+                new QuorumMessage.LeasesRenewed(List.of(-5L, 6L)))) {
+            JuteWriter writer = new JuteWriter(64);
+            QuorumCodec.write(writer, message);
+            ByteBuffer bytes = ByteBuffer.wrap(writer.toByteArray());
+            assertEquals(message, QuorumCodec.read(bytes, DATA_BYTES_MAX));
+            assertFalse(bytes.hasRemaining());
+        }
+    }
+
     /** Any bytes give messages, a call for more, or one kind of exception. */
     @Test
     void anyBytesAreReadOrRefused() {

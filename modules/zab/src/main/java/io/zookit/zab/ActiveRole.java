@@ -4,6 +4,7 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 
@@ -102,4 +103,8 @@ abstract class ActiveRole {
     void revalidated(long link, long sessionId, boolean valid) {}
 
     void touched(long sessionId, int timeoutMillis) {}
+
+    void renewLeases(List<QuorumMessage.TouchedSession> sessions) {}
+
+    void confirmLeases(long link, List<Long> refused) {}
 }

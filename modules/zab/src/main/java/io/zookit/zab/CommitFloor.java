@@ -22,12 +22,16 @@ final class CommitFloor {
     /** How long the same thing is not said again. */
     private static final int SAY_AGAIN_MILLIS = 60_000;
 
+    /** How long a voter with another history but no writes has to discard it before the conflict is reported. */
+    private static final int DISCARD_PATIENCE_MILLIS = 5_000;
+
     private final Core core;
     private long zxid;
     private long savedZxid;
     private long savedOrigin;
     private long saveMillis = Long.MIN_VALUE;
     private long sayMillis = Long.MIN_VALUE;
+    private long discardDueMillis = Long.MAX_VALUE;
     private int outranked;
 
     CommitFloor(Core core, StoredState stored) {
@@ -46,6 +50,14 @@ final class CommitFloor {
     void rise(long committedZxid) {
         zxid = Math.max(zxid, committedZxid);
         saveIfDue();
+    }
+
+    /** Forgets the floor of a history that is about to be discarded. The storage saves that first. */
+    void reset() {
+        zxid = 0;
+        savedZxid = 0;
+        savedOrigin = HistoryOrigin.UNKNOWN;
+        core.effects.saveCommitted(savedZxid, savedOrigin);
     }
 
     /** The origin that this server stands by: only what is committed has one for good. */
@@ -114,11 +126,18 @@ final class CommitFloor {
     /** A leader has everything that this server knows of. */
     void isKept() {
         outranked = 0;
+        discardDueMillis = Long.MAX_VALUE;
         sayMillis = Long.MIN_VALUE;
     }
 
     /** A voter holds another history, with data of its own. */
     void meetsStranger(long serverId) {
+        if (core.election.hasNoWrites(serverId)) {
+            discardDueMillis = Math.min(discardDueMillis, core.nowMillis() + DISCARD_PATIENCE_MILLIS);
+            if (core.nowMillis() < discardDueMillis) {
+                return;
+            }
+        }
         say(
                 serverId,
                 "server " + serverId

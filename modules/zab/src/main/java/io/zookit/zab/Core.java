@@ -25,6 +25,7 @@ final class Core {
     final SyncMark syncMark;
     final CommitFloor floor;
     final Election election;
+    final EmptyHistoryRule emptyHistory;
 
     private final Random random;
 
@@ -76,7 +77,7 @@ final class Core {
         this.committedQuorum = membership.quorum();
         this.newestQuorum = committedQuorum;
         this.random = new Random(seed);
-        this.log = new LocalLog(settings, stored.history(), stored.origin(), effects);
+        this.log = new LocalLog(settings, stored.history(), stored.origin(), stored.firstWriteZxid(), effects);
         this.epochs = new Epochs(stored, effects);
         this.storage = new StorageWatch(settings, log, epochs);
         this.syncMark = new SyncMark(stored, effects);
@@ -85,6 +86,7 @@ final class Core {
         this.yields = stored.yields();
         this.abstains = !stored.votes();
         this.mayHelp = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
+        this.emptyHistory = new EmptyHistoryRule(this, mayHelp);
         this.role = new Looking(this);
     }
 
@@ -258,6 +260,23 @@ final class Core {
     void lookAgain() {
         failures = served ? 0 : failures + 1;
         endService();
+        become(new Looking(this));
+    }
+
+    /**
+     * Ends the role, discards a history without client writes ({@link EmptyHistoryRule}), and looks for a leader once the storage is empty.
+     *
+     * @param serverId the server whose history takes precedence
+     */
+    void discardHistory(long serverId) {
+        failures = 0;
+        endService();
+        effects.discardsHistoryFor(serverId);
+        committedZxid = 0;
+        wantsSnapshot = false;
+        floor.reset();
+        log.discard();
+        election.vote(new Vote(Membership.NO_SERVER, Long.MIN_VALUE, Long.MIN_VALUE));
         become(new Looking(this));
     }
 

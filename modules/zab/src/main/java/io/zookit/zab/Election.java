@@ -35,6 +35,9 @@ final class Election {
     /** The origins of the histories of voters that hold committed data, as far as they tell; unknown ones as well. */
     private final Map<Long, Long> origins = new TreeMap<>();
 
+    /** The voters among them whose history holds no client write. */
+    private final SortedSet<Long> withoutWrites = new TreeSet<>();
+
     private long round;
     private Vote vote = new Vote(Membership.NO_SERVER, 0, 0);
 
@@ -44,6 +47,7 @@ final class Election {
     private Membership configOf;
     private long configOrigin = HistoryOrigin.UNKNOWN;
     private boolean configCommitted;
+    private String configFirstWrite = "";
 
     Election(Core core, Membership membership) {
         this.core = core;
@@ -97,16 +101,25 @@ final class Election {
 
     /** A voter tells that it holds committed data, and its origin if it knows it; or that it holds none (any more). */
     void heardOrigin(long serverId, byte @Nullable [] told) {
+        withoutWrites.remove(serverId);
         if (!HistoryOrigin.isTold(told)) {
             origins.remove(serverId);
         } else if (core.isVoter(serverId)) {
             origins.put(serverId, HistoryOrigin.in(told));
+            if (!FirstWrite.in(told).exists()) {
+                withoutWrites.add(serverId);
+            }
         }
     }
 
     /** Whether a voter has told that it knows a transaction of its history to be committed. */
     boolean hasCommitted(long serverId) {
         return origins.containsKey(serverId);
+    }
+
+    /** Returns whether a voter has reported a history without client writes, which it is likely to discard. */
+    boolean hasNoWrites(long serverId) {
+        return withoutWrites.contains(serverId);
     }
 
     long originOf(long serverId) {
@@ -209,12 +222,18 @@ final class Election {
         Membership membership = core.membership();
         long origin = core.floor.origin();
         boolean committed = core.floor.zxid() != 0;
-        if (configOf != membership || configOrigin != origin || configCommitted != committed) {
+        String firstWrite =
+                FirstWrite.of(core.log.firstWriteZxid(), core.floor.zxid()).comment();
+        if (configOf != membership
+                || configOrigin != origin
+                || configCommitted != committed
+                || !configFirstWrite.equals(firstWrite)) {
+            configFirstWrite = firstWrite;
             configOf = membership;
             configOrigin = origin;
             configCommitted = committed;
             config = committed
-                    ? HistoryOrigin.addTo(membership.text(), origin)
+                    ? HistoryOrigin.addTo(membership.text() + firstWrite, origin)
                     : membership.text().getBytes(StandardCharsets.UTF_8);
         }
         return config;

@@ -5,6 +5,7 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -40,6 +41,9 @@ final class Leading extends ActiveRole {
     /** The history this leader begins with. */
     private final long initialEnd;
 
+    /** This server's current epoch when it was elected. It has the newest history of a quorum, so no later epoch has committed anything. */
+    private final long previousEpoch;
+
     private Phase phase = Phase.DISCOVERY;
     private long epoch;
     private boolean epochChosen;
@@ -51,6 +55,7 @@ final class Leading extends ActiveRole {
     Leading(Core core) {
         super(core);
         initialEnd = core.log.lastZxid();
+        previousEpoch = core.epochs.current();
         acceptance = new Acceptance(core, initialEnd);
         learners = new Learners(core);
         broadcast = new Broadcast(core, learners);
@@ -162,6 +167,8 @@ final class Leading extends ActiveRole {
             pong(learner, pong);
         } else if (message instanceof QuorumMessage.Revalidate question) {
             core.effects.revalidate(learner.link(), question.sessionId(), question.timeoutMillis());
+        } else if (message instanceof QuorumMessage.RenewLeases renew && learner.supportsSessionFencing()) {
+            core.effects.leasesRequested(learner.link(), renew.sessions());
         } else {
             learners.drop(
                     learner, "a learner does not send " + message.getClass().getSimpleName());
@@ -196,13 +203,14 @@ final class Leading extends ActiveRole {
         } else if (info.configVersion() > core.membership().version() && core.settings.reconfigEnabled()) {
             learners.drop(learner, "has a newer configuration than this leader: " + Zxid.text(info.configVersion()));
         } else {
-            admit(learner, acceptedEpoch, info.serverId() < 0 ? anonymousIds-- : info.serverId(), observer);
+            admit(learner, acceptedEpoch, info, observer);
         }
     }
 
-    private void admit(Learner learner, long acceptedEpoch, long serverId, boolean observer) {
+    private void admit(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer) {
+        long serverId = info.serverId() < 0 ? anonymousIds-- : info.serverId();
         learners.dropOlderOf(serverId);
-        learner.introduce(serverId, observer);
+        learner.introduce(serverId, observer, info.supportsSessionFencing());
         core.election.observes(serverId, observer);
         boolean voter = !observer && core.isVoter(serverId);
         if (!epochChosen) {
@@ -349,6 +357,9 @@ final class Leading extends ActiveRole {
 
     private void welcome(Learner learner) {
         learner.deadlineMillis(core.nowMillis() + core.settings.syncMillis());
+        if (learner.supportsSessionFencing()) {
+            learner.send(new QuorumMessage.SessionFencing(previousEpoch));
+        }
         learner.send(new QuorumMessage.UpToDate());
         learner.step(Learner.Step.SERVING);
     }
@@ -366,6 +377,7 @@ final class Leading extends ActiveRole {
         core.commit(initialEnd);
         // A configuration that came with the history counts from here.
         core.adopt(core.newestMembership());
+        core.effects.sessionFencingEnabled(previousEpoch);
         core.serve(epoch);
         for (Learner learner : learners.all()) {
             if (learner.step() == Learner.Step.SYNCED) {
@@ -415,6 +427,13 @@ final class Leading extends ActiveRole {
     void syncFor(long link) {
         if (serves()) {
             syncs.add(link);
+        }
+    }
+
+    @Override
+    void confirmLeases(long link, List<Long> refused) {
+        if (serves()) {
+            syncs.addRenewal(link, refused);
         }
     }
 

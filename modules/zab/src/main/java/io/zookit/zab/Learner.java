@@ -35,6 +35,7 @@ final class Learner {
     private Step step = Step.CONNECTED;
     private long serverId = Membership.NO_SERVER;
     private boolean observer;
+    private boolean supportsSessionFencing;
     private boolean leaderInfoSent;
     private long lastZxid;
     private int currentEpoch;
@@ -75,7 +76,12 @@ final class Learner {
         return observer;
     }
 
-    void introduce(long serverId, boolean observer) {
+    boolean supportsSessionFencing() {
+        return supportsSessionFencing;
+    }
+
+    void introduce(long serverId, boolean observer, boolean supportsSessionFencing) {
+        this.supportsSessionFencing = supportsSessionFencing;
         this.serverId = serverId;
         this.observer = observer;
         this.step = Step.DISCOVERY;

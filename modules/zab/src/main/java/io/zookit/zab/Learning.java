@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,9 @@ abstract class Learning extends ActiveRole {
      * UPTODATE, instead of being kept in memory until the whole history has come.
      */
     private boolean established;
+
+    /** The leader's announcement of session fencing; {@code null} if it lacks the extension. */
+    private QuorumMessage.@Nullable SessionFencing fencing;
 
     private long historyEnd;
     private long committedAtNewLeader;
@@ -158,9 +162,8 @@ abstract class Learning extends ActiveRole {
             link.up();
             step = Step.DISCOVERY;
             long configVersion = core.membership().version();
-            send(introduction(
-                    core.epochs.accepted(),
-                    new LearnerInfo(core.serverId(), LearnerInfo.PROTOCOL_VERSION, configVersion)));
+            int version = LearnerInfo.PROTOCOL_VERSION | LearnerInfo.SESSION_FENCING;
+            send(introduction(core.epochs.accepted(), new LearnerInfo(core.serverId(), version, configVersion)));
         }
     }
 
@@ -213,6 +216,8 @@ abstract class Learning extends ActiveRole {
             service.syncAnswered(history.committedZxid());
         } else if (message instanceof QuorumMessage.Revalidated answer) {
             core.effects.revalidated(answer.sessionId(), answer.valid());
+        } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
+            core.effects.leasesRenewed(renewed.refused());
         } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
             activate(activate.zxid(), activate.designatedLeader());
         } else if (message instanceof QuorumMessage.InformAndActivate activate) {
@@ -230,11 +235,13 @@ abstract class Learning extends ActiveRole {
         } else if (message instanceof QuorumMessage.Diff) {
             begin("DIFF", history::diff);
         } else if (message instanceof QuorumMessage.Trunc trunc) {
-            begin("TRUNC", () -> history.trunc(trunc.zxid()));
+            replace("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
         } else if (message instanceof QuorumMessage.Snap snap) {
-            begin("SNAP", () -> history.snap(link.link(), snap.zxid()));
+            replace("SNAP", snap.zxid(), () -> history.snap(link.link(), snap.zxid()));
         } else if (message instanceof QuorumMessage.NewLeader newLeader) {
             newLeader(newLeader);
+        } else if (message instanceof QuorumMessage.SessionFencing announced) {
+            fencing = announced;
         } else if (message instanceof QuorumMessage.UpToDate) {
             upToDate();
         } else if (!(message instanceof QuorumMessage.Unknown)) {
@@ -281,6 +288,15 @@ abstract class Learning extends ActiveRole {
     }
 
     // ---- synchronisation
+
+    /** Starts a synchronization that replaces everything after a zxid. Committed transactions are given up only if none of them is a write. */
+    private void replace(String message, long zxid, Supplier<@Nullable String> beginning) {
+        if (step == Step.HISTORY && !history.hasBegun() && zxid < core.floor.zxid() && core.emptyHistory.mayDiscard()) {
+            core.discardHistory(leader);
+        } else {
+            begin(message, beginning);
+        }
+    }
 
     private void begin(String message, Supplier<@Nullable String> beginning) {
         if (step != Step.HISTORY || history.hasBegun()) {
@@ -396,6 +412,9 @@ abstract class Learning extends ActiveRole {
             core.floor.saveIfDue();
         }
         core.commit(history.committedZxid());
+        if (fencing != null) {
+            core.effects.sessionFencingEnabled(fencing.previousEpoch());
+        }
         core.serve(epoch);
         durableChanged();
     }
@@ -476,6 +495,13 @@ abstract class Learning extends ActiveRole {
     void revalidate(long sessionId, int timeoutMillis) {
         if (step == Step.SERVING) {
             send(new QuorumMessage.Revalidate(sessionId, timeoutMillis));
+        }
+    }
+
+    @Override
+    void renewLeases(List<QuorumMessage.TouchedSession> sessions) {
+        if (step == Step.SERVING && fencing != null) {
+            send(new QuorumMessage.RenewLeases(sessions));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.zab;
 
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
+import java.nio.ByteBuffer;
 
 /**
  * This server's history and how much of it is durable. Cutting it and replacing it take the storage a while; nothing is appended
@@ -28,9 +29,11 @@ final class LocalLog {
     /** {@link HistoryOrigin} of the whole history. */
     private long origin;
 
+    private long firstWriteZxid;
     private Work work = Work.NONE;
 
-    LocalLog(ZabSettings settings, History stored, long origin, ZabEffects effects) {
+    LocalLog(ZabSettings settings, History stored, long origin, long firstWriteZxid, ZabEffects effects) {
+        this.firstWriteZxid = firstWriteZxid;
         this.effects = effects;
         this.base = stored;
         this.origin = origin;
@@ -78,6 +81,11 @@ final class LocalLog {
         this.origin = origin;
     }
 
+    /** Returns an upper bound for the zxid of the first client write, or {@link FirstWrite#NO_ZXID}. */
+    long firstWriteZxid() {
+        return firstWriteZxid;
+    }
+
     void append(long zxid, byte[] record) {
         Check.state(!isBusy(), "nothing is appended while the log is cut or replaced");
         if (!History.follows(zxid, lastZxid)) {
@@ -89,6 +97,9 @@ final class LocalLog {
         }
         if (lastZxid == 0) {
             origin = HistoryOrigin.of(record);
+        }
+        if (firstWriteZxid == FirstWrite.NO_ZXID && FirstWrite.isWrite(ByteBuffer.wrap(record))) {
+            firstWriteZxid = zxid;
         }
         lastZxid = zxid;
         recent.add(zxid, record);
@@ -116,6 +127,14 @@ final class LocalLog {
         effects.truncate(zxid);
     }
 
+    /** Removes the whole history, snapshots included. The storage reports it like a truncation to 0. */
+    void discard() {
+        Check.state(!isBusy(), "the log is discarded while it is cut or replaced");
+        work = Work.TRUNCATING;
+        origin = HistoryOrigin.UNKNOWN;
+        effects.discardHistory();
+    }
+
     void truncated(long zxid) {
         Check.state(work == Work.TRUNCATING, "the storage says it cut the log, which it was not asked to do");
         Check.state(zxid <= lastZxid, "the log is longer after it was cut than before");
@@ -123,6 +142,9 @@ final class LocalLog {
         lastZxid = zxid;
         durableZxid = zxid;
         recent.truncate(zxid);
+        if (firstWriteZxid > zxid || zxid == 0) {
+            firstWriteZxid = FirstWrite.NO_ZXID;
+        }
         work = Work.RELOADING;
         effects.reload();
     }
@@ -138,9 +160,10 @@ final class LocalLog {
         effects.installSnapshot(link, zxid);
     }
 
-    void installed(long zxid) {
+    void installed(long zxid, boolean hasWrites) {
         Check.state(work == Work.INSTALLING, "the storage says a snapshot was installed, which it was not asked to do");
         base = History.startingAt(zxid);
+        firstWriteZxid = hasWrites ? zxid : FirstWrite.NO_ZXID;
         lastZxid = zxid;
         durableZxid = zxid;
         recent.restart(zxid);

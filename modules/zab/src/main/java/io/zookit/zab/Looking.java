@@ -384,6 +384,7 @@ final class Looking extends ActiveRole {
         Vote vote = core.election.vote();
         LongPredicate agrees = id -> agrees(id, vote);
         if (!core.isVoter(vote.leader())
+                || awaitsOriginOf(vote.leader())
                 || !core.quorum().holds(id -> agrees.test(id) && !core.election.onlyObserves(id))) {
             decideMillis = Long.MAX_VALUE;
             return;
@@ -395,6 +396,16 @@ final class Looking extends ActiveRole {
             }
         }
         decide(vote, core.election.round());
+    }
+
+    /**
+     * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's {@link HistoryOrigin}: a server with
+     * committed data that followed a candidate on the votes of others could mix two histories, or replace its own.
+     */
+    private boolean awaitsOriginOf(long candidate) {
+        return candidate != core.serverId()
+                && core.floor.origin() != HistoryOrigin.UNKNOWN
+                && !ofRound.containsKey(candidate);
     }
 
     private boolean agrees(long serverId, Vote vote) {

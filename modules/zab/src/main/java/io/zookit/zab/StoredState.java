@@ -13,6 +13,7 @@ package io.zookit.zab;
  * @param committedZxid up to where it knows its history to be committed: what was last saved by {@link ZabEffects#saveCommitted}, or its
  *     newest snapshot if that is newer; {@link #UNMARKED} when neither was ever saved
  * @param origin the origin of its history, {@link HistoryOrigin#UNKNOWN} when it is not known
+ * @param firstWriteZxid an upper bound for the first client write in its history, see {@link FirstWrite}
  */
 public record StoredState(
         long acceptedEpoch,
@@ -21,9 +22,30 @@ public record StoredState(
         EmptyVote emptyVote,
         Unsynced unsynced,
         long committedZxid,
-        long origin) {
+        long origin,
+        long firstWriteZxid) {
     /** The data is of a server that did not save what it knew to be committed. */
     public static final long UNMARKED = -1;
+
+    /** A server whose history, unless it is empty, is assumed to hold client writes. */
+    public StoredState(
+            long acceptedEpoch,
+            long currentEpoch,
+            History history,
+            EmptyVote emptyVote,
+            Unsynced unsynced,
+            long committedZxid,
+            long origin) {
+        this(
+                acceptedEpoch,
+                currentEpoch,
+                history,
+                emptyVote,
+                unsynced,
+                committedZxid,
+                origin,
+                history.lastZxid() == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID);
+    }
 
     /** A server that has not heard of any commit. */
     public StoredState(long acceptedEpoch, long currentEpoch, History history, EmptyVote emptyVote, Unsynced unsynced) {

@@ -2,11 +2,13 @@ package io.zookit.zab;
 
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
- * The syncs that wait at a leader. One is done when everything proposed before it is committed, and when a quorum has answered a ping
- * that was sent after it came: then no other leader had committed anything before it came. One round of pings serves all syncs that
- * came before it began.
+ * The syncs and lease renewals that wait at a leader until a quorum has confirmed it. The confirmation is a response to a ping that was sent after
+ * the request arrived, which proves that no later epoch had started at that time. One round of pings serves all requests that arrived before it.
+ *
+ * <p>A sync also waits until everything proposed before it is committed. A renewal does not, so a slow disk does not cost sessions their leases.
  */
 final class SyncRounds {
     /** In the place of a link: a client of the leader itself. */
@@ -14,10 +16,16 @@ final class SyncRounds {
 
     private record Waiting(long link, long zxid, long round) {}
 
+    private record Renewal(long link, List<Long> refused, long round) {}
+
     private final Core core;
     private final Learners learners;
     private final Broadcast broadcast;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Renewal> renewals = new ArrayDeque<>();
+
+    /** The newest round that a request waits for. */
+    private long wanted;
 
     /** The newest round that has begun, and the newest that a quorum has answered. */
     private long begun;
@@ -33,6 +41,17 @@ final class SyncRounds {
     /** A sync came, by a learner's link or {@link #LOCAL}. */
     void add(long link) {
         waiting.add(new Waiting(link, core.log.lastZxid(), begun + 1));
+        requestRound();
+    }
+
+    /** Adds a lease renewal of a learner's link or of {@link #LOCAL}. */
+    void addRenewal(long link, List<Long> refused) {
+        renewals.add(new Renewal(link, refused, begun + 1));
+        requestRound();
+    }
+
+    private void requestRound() {
+        wanted = begun + 1;
         if (begun == answered) {
             begin();
             endIfEnough();
@@ -68,7 +87,7 @@ final class SyncRounds {
     void endIfEnough() {
         while (begun > answered && core.quorum().holds(this::hasAnswered)) {
             answered = begun;
-            if (!waiting.isEmpty() && waiting.getLast().round() > begun) {
+            if (wanted > begun) {
                 begin();
             }
         }
@@ -82,8 +101,17 @@ final class SyncRounds {
         return learner != null && learner.hasAnsweredRound();
     }
 
-    /** Answers the syncs that are done, the oldest first. */
+    /** Responds to the requests that are complete, oldest first. */
     void release() {
+        while (!renewals.isEmpty() && renewals.element().round() <= answered) {
+            Renewal renewal = renewals.remove();
+            Learner learner = learners.get(renewal.link());
+            if (renewal.link() == LOCAL) {
+                core.effects.leasesRenewed(renewal.refused());
+            } else if (learner != null) {
+                learner.send(new QuorumMessage.LeasesRenewed(renewal.refused()));
+            }
+        }
         while (!waiting.isEmpty()
                 && waiting.element().round() <= answered
                 && waiting.element().zxid() <= core.committedZxid()) {

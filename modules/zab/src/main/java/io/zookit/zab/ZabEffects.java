@@ -93,6 +93,14 @@ public interface ZabEffects {
     void truncate(long zxid);
 
     /**
+     * Durably removes the log and all snapshots; they hold no client write. {@link ZabNode#truncated} follows with 0. The default suits a driver
+     * without snapshots.
+     */
+    default void discardHistory() {
+        truncate(0);
+    }
+
+    /**
      * Throws the replica's state away and builds it anew from snapshot and log. {@link ZabNode#stateReloaded} follows.
      */
     void reload();
@@ -108,8 +116,8 @@ public interface ZabEffects {
     // ---- replica
 
     /**
-     * Every transaction up to {@code zxid} is committed, and durable here: apply them. A watermark that only grows while the server
-     * runs. Zxids that the state already holds (it was recovered from the whole log) are not applied again.
+     * Every transaction up to {@code zxid} is committed, and durable here: apply them. A watermark that only grows until
+     * {@link #discardHistory}. Zxids that the state already holds (it was recovered from the whole log) are not applied again.
      */
     void commit(long zxid);
 
@@ -139,6 +147,19 @@ public interface ZabEffects {
     /** The leader's answer to {@link ZabNode#revalidate}. */
     void revalidated(long sessionId, boolean valid);
 
+    /**
+     * The leader of the role that {@link #roleChanged} reports next supports session fencing.
+     *
+     * @param previousEpoch no epoch after this one and before the new one has committed a transaction
+     */
+    default void sessionFencingEnabled(long previousEpoch) {}
+
+    /** While leading: a learner requests leases for these sessions. The response is {@link ZabNode#confirmLeasesFor}. */
+    default void leasesRequested(long link, List<TouchedSession> sessions) {}
+
+    /** Completes the oldest pending {@link ZabNode#renewLeases} or {@link ZabNode#confirmLeases}. */
+    default void leasesRenewed(List<Long> refused) {}
+
     /** Other members than before: they are made durable; links and configuration file follow. */
     void membershipChanged(Membership membership);
 
@@ -167,4 +188,7 @@ public interface ZabEffects {
      * @param reason a sentence that says why, without its full stop
      */
     default void keepsHistory(long serverId, String reason) {}
+
+    /** For the log: this server discards a history without client writes, because that of another server takes precedence. */
+    default void discardsHistoryFor(long serverId) {}
 }

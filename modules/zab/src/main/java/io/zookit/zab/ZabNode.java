@@ -4,6 +4,7 @@ import io.zookit.model.Check;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -106,8 +107,11 @@ public final class ZabNode {
         if (!isRunning() || serverId == core.serverId()) {
             return;
         }
-        boolean looking = state() == PeerState.LOOKING;
         core.election.heardOrigin(serverId, vote.config());
+        if (core.emptyHistory.yieldsTo(serverId, vote)) {
+            core.discardHistory(serverId);
+        }
+        boolean looking = state() == PeerState.LOOKING;
         if (core.election.isStranger(serverId) || core.election.isStranger(vote.leader())) {
             strangerVoted(serverId, vote, looking);
             return;
@@ -276,8 +280,17 @@ public final class ZabNode {
 
     /** Snapshot and state are those that the leader sent; the log is empty. */
     public void snapshotInstalled(long zxid) {
+        snapshotInstalled(zxid, true);
+    }
+
+    /**
+     * Like {@link #snapshotInstalled(long)}, for a driver that has inspected the snapshot.
+     *
+     * @param hasWrites whether a client has changed any of its znodes
+     */
+    public void snapshotInstalled(long zxid, boolean hasWrites) {
         if (isRunning()) {
-            core.log.installed(zxid);
+            core.log.installed(zxid, hasWrites);
             core.forgetProposed();
             core.role().logReplaced();
         }
@@ -414,6 +427,25 @@ public final class ZabNode {
         if (isRunning()) {
             core.role().touched(sessionId, timeoutMillis);
         }
+    }
+
+    /** While following or observing: requests leases from the leader. {@link ZabEffects#leasesRenewed} follows unless the role changes. */
+    public void renewLeases(List<QuorumMessage.TouchedSession> sessions) {
+        if (isRunning()) {
+            core.role().renewLeases(sessions);
+        }
+    }
+
+    /** While leading: sends the response to {@link ZabEffects#leasesRequested} once a quorum has confirmed this leader. */
+    public void confirmLeasesFor(long link, List<Long> refused) {
+        if (isRunning()) {
+            core.role().confirmLeases(link, refused);
+        }
+    }
+
+    /** While leading: {@link ZabEffects#leasesRenewed} follows once a quorum has confirmed this leader. */
+    public void confirmLeases(List<Long> refused) {
+        confirmLeasesFor(SyncRounds.LOCAL, refused);
     }
 
     // ---- what can be seen from outside, for people and tests

@@ -7,8 +7,12 @@ import io.zookit.model.Zxid;
 import org.junit.jupiter.api.Test;
 
 class LocalLogTest {
-    private final LocalLog log =
-            new LocalLog(ZabSettings.of(1, 2000, 10, 5), History.EMPTY, HistoryOrigin.UNKNOWN, new QuietEffects());
+    private final LocalLog log = new LocalLog(
+            ZabSettings.of(1, 2000, 10, 5),
+            History.EMPTY,
+            HistoryOrigin.UNKNOWN,
+            FirstWrite.NO_ZXID,
+            new QuietEffects());
 
     /** Otherwise a server that has lost its leader meanwhile would take its storage for one that hangs, and never vote again. */
     @Test

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES · marked PART · unmarked
  *   server 1 of 1 2 3 log 1/9 committed 1/7 origin 5      both are shown when they are saved; committed - for data without a mark
  *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
+ *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
+ *   server 1 of 1 2 3 fencing on · renew 5 · confirm · confirm-for 7      learners support session fencing, and it is shown
  *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
  *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
  *   vote 2 LOOKING 3 1/5 round 1 epoch 1 members 2/2 1 2 3 · from -1 NEWLEADER 3 members 2/2 1 2 3
@@ -44,6 +46,7 @@ final class Transcript implements ZabEffects {
     private Membership membership;
     private boolean reconfig;
     private boolean floor;
+    private boolean fencing;
     private long now;
 
     /** Plays a transcript; the same text with the effects that there really were. */
@@ -104,6 +107,9 @@ final class Transcript implements ZabEffects {
             case "revalidate" -> node.revalidate(number(words[1]), 4000);
             case "revalidated" -> node.revalidated(number(words[1]), number(words[2]), true);
             case "touched" -> node.touched(number(words[1]), 4000);
+            case "renew" -> node.renewLeases(List.of(new TouchedSession(number(words[1]), 4000)));
+            case "confirm" -> node.confirmLeases(List.of());
+            case "confirm-for" -> node.confirmLeasesFor(number(words[1]), List.of());
             case "look" ->
                 effects.add(node.state() + " " + node.phase() + ", last " + text(node.lastZxid()) + ", committed "
                         + text(node.committedZxid()) + ", accepted " + node.acceptedEpoch() + ", current "
@@ -143,10 +149,16 @@ final class Transcript implements ZabEffects {
                 EmptyVote.valueOf(options.getOrDefault("empty", "ALWAYS")),
                 Unsynced.valueOf(options.getOrDefault("unsynced", "NO")),
                 committed(options.getOrDefault("committed", "0/0")),
-                Long.parseLong(options.getOrDefault("origin", "0")));
+                Long.parseLong(options.getOrDefault("origin", "0")),
+                last == 0 ? FirstWrite.NO_ZXID : firstWrite(options.getOrDefault("write", "0/0")));
+        fencing = options.containsKey("fencing");
         floor = options.containsKey("committed");
         reconfig = options.containsKey("reconfig");
         node = new ZabNode(settings, membership, stored, 1, this);
+    }
+
+    private static long firstWrite(String text) {
+        return text.equals("-") ? FirstWrite.NO_ZXID : zxid(text);
     }
 
     private static long committed(String text) {
@@ -201,10 +213,11 @@ final class Transcript implements ZabEffects {
                 config(words));
     }
 
-    /** Words from 9 on: nothing, members 2/2 1 2 3, or origin 5. */
+    /** Words from 9 on: nothing, members 2/2 1 2 3, or origin 5, then perhaps write 1/2 (- for none), then perhaps committed. */
     private byte[] config(String[] words) {
         if (words.length > 9 && words[9].equals("origin")) {
-            return HistoryOrigin.addTo(membership.text(), number(words[10]));
+            String write = words.length > 12 ? new FirstWrite(firstWrite(words[12]), words.length > 13).comment() : "";
+            return HistoryOrigin.addTo(membership.text() + write, number(words[10]));
         }
         return bytes(words.length > 9 ? named(words, 10) : membership);
     }
@@ -218,7 +231,7 @@ final class Transcript implements ZabEffects {
         return membership.text().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static QuorumMessage message(String[] words) {
+    private QuorumMessage message(String[] words) {
         return switch (words[2]) {
             case "FOLLOWERINFO" -> new QuorumMessage.FollowerInfo(number(words[4]), info(words));
             case "OBSERVERINFO" -> new QuorumMessage.ObserverInfo(number(words[4]), info(words));
@@ -241,6 +254,9 @@ final class Transcript implements ZabEffects {
             case "PING" -> new QuorumMessage.Ping(zxid(words[3]));
             case "PONG" -> new QuorumMessage.Pong(zxid(words[3]), List.of());
             case "SYNC" -> new QuorumMessage.Sync();
+            case "SESSIONFENCING" -> new QuorumMessage.SessionFencing(number(words[3]));
+            case "RENEWLEASES" -> new QuorumMessage.RenewLeases(List.of());
+            case "LEASESRENEWED" -> new QuorumMessage.LeasesRenewed(List.of());
             case "REQUEST" -> new QuorumMessage.Request(5, 1, (int) number(words[3]), new byte[0], null);
             case "REVALIDATE" -> new QuorumMessage.Revalidate(number(words[3]), 4000);
             case "REVALIDATED" -> new QuorumMessage.Revalidated(number(words[3]), true);
@@ -249,9 +265,10 @@ final class Transcript implements ZabEffects {
     }
 
     /** Words: from 7 FOLLOWERINFO accepted 0 server 2, and perhaps version 1/1. */
-    private static LearnerInfo info(String[] words) {
+    private LearnerInfo info(String[] words) {
         long version = words.length > 8 ? zxid(words[8]) : 0;
-        return new LearnerInfo(number(words[6]), LearnerInfo.PROTOCOL_VERSION, version);
+        int flags = fencing ? LearnerInfo.SESSION_FENCING : 0;
+        return new LearnerInfo(number(words[6]), LearnerInfo.PROTOCOL_VERSION | flags, version);
     }
 
     // ---- effects
@@ -377,6 +394,28 @@ final class Transcript implements ZabEffects {
     @Override
     public void revalidated(long sessionId, boolean valid) {
         effects.add("revalidated " + sessionId + " " + valid);
+    }
+
+    @Override
+    public void sessionFencingEnabled(long previousEpoch) {
+        if (fencing) {
+            effects.add("fencing after epoch " + previousEpoch);
+        }
+    }
+
+    @Override
+    public void leasesRequested(long link, List<TouchedSession> sessions) {
+        effects.add("leases requested by " + link);
+    }
+
+    @Override
+    public void leasesRenewed(List<Long> refused) {
+        effects.add("leases renewed");
+    }
+
+    @Override
+    public void discardHistory() {
+        effects.add("discard the history");
     }
 
     @Override

@@ -53,6 +53,10 @@ public final class ClientConnection implements Caller, Asker {
     private @Nullable Session<ClientConnection> session;
 
     private int term;
+    private int generation;
+    private long leaseEndNanos = Long.MAX_VALUE;
+    private long activeNanos;
+    private boolean awaitsRenewal;
     private boolean answersReadOnlyByte;
     private int protocolVersion;
     private volatile List<Id> identities;
@@ -164,6 +168,40 @@ public final class ClientConnection implements Caller, Asker {
     public void session(Session<ClientConnection> opened, int term) {
         session = opened;
         this.term = term;
+        generation = opened.generation();
+    }
+
+    /** Returns whether this is the latest connection of its session at this server, even if it has been closed since. */
+    public boolean isLatest() {
+        return session != null && session.generation() == generation;
+    }
+
+    /** Returns whether the session's lease covers a request that was received at this time, so that the server may respond to it. */
+    public boolean hasLeaseAt(long receivedNanos) {
+        return receivedNanos <= leaseEndNanos;
+    }
+
+    /** Sets the end of the lease on the monotonic clock. A connection needs no lease until this is called. */
+    public void leaseEndNanos(long nanos) {
+        leaseEndNanos = nanos;
+    }
+
+    /** Returns when the latest request, or the connect request, was processed, on the monotonic clock. */
+    public long activeNanos() {
+        return activeNanos;
+    }
+
+    public void activeNanos(long nanos) {
+        activeNanos = nanos;
+    }
+
+    /** Returns whether the connection is queued for the next lease renewal. */
+    public boolean awaitsRenewal() {
+        return awaitsRenewal;
+    }
+
+    public void awaitsRenewal(boolean queued) {
+        awaitsRenewal = queued;
     }
 
     /** The term of the server's role in which it got its session. */

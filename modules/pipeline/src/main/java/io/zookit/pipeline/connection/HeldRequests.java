@@ -4,7 +4,7 @@ import io.zookit.operation.Request;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of one connection that are put aside until its client has taken earlier answers. */
+/** The requests of one connection that wait for a lease, for the client to read earlier responses, or for a retry. */
 public final class HeldRequests {
     /** What a request costs beside its frame. */
     private static final int REQUEST_BYTES = 200;
@@ -30,6 +30,17 @@ public final class HeldRequests {
     @Nullable
     public Request first() {
         return requests.peek();
+    }
+
+    /** Returns the newest request, or {@code null} if there is none. */
+    @Nullable
+    public Request last() {
+        return requests.peekLast();
+    }
+
+    public void addFirst(Request request) {
+        requests.addFirst(request);
+        bytes += cost(request);
     }
 
     public void removeFirst() {

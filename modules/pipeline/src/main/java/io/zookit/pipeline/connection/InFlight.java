@@ -58,6 +58,16 @@ public final class InFlight {
         return new InFlight(connection, request, readyZxid, null, null);
     }
 
+    /** Delays all later responses of a connection until a zxid has been applied. */
+    public static InFlight barrier(ClientConnection connection, long readyZxid) {
+        return new InFlight(connection, null, readyZxid, null, null);
+    }
+
+    /** Delays all later responses of a connection until {@link #arrived()} is called. */
+    public static InFlight barrier(ClientConnection connection) {
+        return barrier(connection, AWAY);
+    }
+
     /** A request that another server decides. */
     public static InFlight away(ClientConnection connection, Request request) {
         return new InFlight(connection, request, AWAY, null, null);

@@ -35,8 +35,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader does for the clients of its learners: makes a transaction of each of their writes, keeps their sessions alive, and
- * knows at which server each session is. Runs on the owner of the state.
+ * Handles the requests that learners send to the leader: turns each forwarded write into a transaction, restarts session timeouts, and tracks
+ * which server owns each session. Runs on the owner of the state.
  */
 public final class LeaderStep {
     /** In the place of a learner's link: the session's client is connected to this server. */
@@ -55,8 +55,13 @@ public final class LeaderStep {
     private final SessionIds ids;
     private final NewSessions newSessions;
     private final Operations operations = new Operations();
-    private final ArrayDeque<Requested> waiting = new ArrayDeque<>();
-    /** Where each session was seen last. A session that was not seen in this epoch yet belongs to the first server that tells of it. */
+
+    /** Requests of learners that wait for proposal credits, in order of arrival. */
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    /**
+     * The link that owns each session. A session that has not moved in this epoch belongs to the first link that forwards one of its requests;
+     * at most one member can do that (see {@code SessionMoves}).
+     */
     private final Map<Long, Long> owners = new HashMap<>();
 
     /**
@@ -97,9 +102,6 @@ public final class LeaderStep {
         this.newSessions = newSessions;
     }
 
-    /** A request and the link it came over. */
-    private record Requested(long learner, ForwardedRequest request) {}
-
     /**
      * A session that goes on at a learner. An observer hears of a write when it is committed, and goes by the number that the client has given it. Clients
      * may begin to count anew on each connection, so what the last one has asked for comes first.
@@ -109,7 +111,14 @@ public final class LeaderStep {
     /** A learner's client wants something. */
     public void requested(long learner, ForwardedRequest request) {
         if (role.leads()) {
-            waiting.add(new Requested(learner, request));
+            if (request.opCode() == MoveRecords.OP_CODE) {
+                // The session must not expire while its move waits for credits.
+                Session<ClientConnection> session = find(request.sessionId());
+                if (session != null) {
+                    restartTimeout(session.id(), session.timeoutMillis());
+                }
+            }
+            waiting.add(() -> take(learner, request));
         }
     }
 
@@ -117,14 +126,17 @@ public final class LeaderStep {
     public void work() {
         confirm();
         while (!waiting.isEmpty() && propose.hasCredit()) {
-            Requested next = waiting.remove();
-            take(next.learner(), next.request());
+            waiting.remove().run();
         }
     }
 
     private void take(long learner, ForwardedRequest request) {
         if (request.opCode() == OpCode.SYNC.code()) {
             consensus.syncFor(learner);
+            return;
+        }
+        if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES) {
+            move(learner, request.sessionId(), JuteReader.of(request.body()).readInt(), request.cxid());
             return;
         }
         TxnHeader header = propose.nextHeader(request.sessionId(), request.cxid());
@@ -199,19 +211,67 @@ public final class LeaderStep {
         }
     }
 
-    /** Clients of learners showed themselves. */
+    /** Restarts the timeouts of sessions that were active at a learner. */
     public void touched(List<TouchedSession> sessions) {
-        if (!role.leads()) {
-            return;
+        if (role.leads()) {
+            restartTimeouts(sessions);
         }
-        long nowMillis = clock.monotonicMillis();
-        SessionTable<ClientConnection> known = state.sessions();
+    }
+
+    /** Restarts the timeouts of sessions that were active at a learner, and confirms that to the learner. */
+    public void leasesRequested(long learner, List<TouchedSession> sessions) {
+        if (role.leads()) {
+            consensus.confirmLeasesFor(learner, restartTimeouts(sessions));
+        }
+    }
+
+    /** Returns the ids of the sessions that are unknown or closing. */
+    private List<Long> restartTimeouts(List<TouchedSession> sessions) {
+        List<Long> refused = new ArrayList<>();
         for (TouchedSession touched : sessions) {
-            Session<ClientConnection> session = known.find(touched.sessionId());
-            if (session != null && !session.isClosing()) {
-                expiry.touch(session.id(), touched.timeoutMillis(), nowMillis);
+            if (!restartTimeout(touched.sessionId(), touched.timeoutMillis())) {
+                refused.add(touched.sessionId());
             }
         }
+        return refused;
+    }
+
+    private boolean restartTimeout(long sessionId, int timeoutMillis) {
+        Session<ClientConnection> session = find(sessionId);
+        if (session == null || session.isClosing()) {
+            return false;
+        }
+        expiry.touch(sessionId, timeoutMillis, clock.monotonicMillis());
+        return true;
+    }
+
+    /** Proposes the move of a session to a client of this server. The caller has checked that a transaction may be proposed. */
+    public void moveHere(long sessionId, int timeoutMillis, int token) {
+        move(HERE, sessionId, timeoutMillis, token);
+    }
+
+    private void move(long link, long sessionId, int timeoutMillis, int token) {
+        revalidations += link == HERE ? 0 : 1;
+        boolean moved = transfer(link, sessionId, timeoutMillis);
+        propose.propose(propose.nextHeader(sessionId, token), moved ? MoveRecords.MOVED : MoveRecords.EXPIRED);
+    }
+
+    /** Makes a link the owner of a session, so that later requests from other links are rejected. Returns false if the session has ended. */
+    private boolean transfer(long link, long sessionId, int timeoutMillis) {
+        Session<ClientConnection> session = find(sessionId);
+        if (session == null || !restartTimeout(sessionId, timeoutMillis)) {
+            return false;
+        }
+        owners.put(sessionId, link);
+        session.timeoutMillis(timeoutMillis);
+        letGo(session);
+        return true;
+    }
+
+    /** Returns whether the latest move of a session that this leader has proposed was to one of its own clients. */
+    public boolean ownsLocally(long sessionId) {
+        Long owner = owners.get(sessionId);
+        return owner != null && owner == HERE;
     }
 
     /** How often a learner has asked whether a session may go on there, since the start. */
@@ -219,22 +279,28 @@ public final class LeaderStep {
         return revalidations;
     }
 
-    /** A client wants to go on with its session at a learner: from now on it is there and nowhere else. */
+    /**
+     * Moves a session to a learner by ZooKeeper's REVALIDATE exchange. The move stays in order with the learner's earlier requests, and the
+     * response waits until everything proposed before it has been applied.
+     */
     public void revalidate(long learner, long sessionId, int timeoutMillis) {
-        if (!role.leads()) {
-            return;
+        if (role.leads()) {
+            revalidations++;
+            restartTimeout(sessionId, timeoutMillis);
+            waiting.add(() -> takeRevalidation(learner, sessionId, timeoutMillis));
+            work();
         }
-        revalidations++;
-        Session<ClientConnection> session = find(sessionId);
-        if (session == null) {
+    }
+
+    private void takeRevalidation(long learner, long sessionId, int timeoutMillis) {
+        if (find(sessionId) == null) {
             consensus.revalidated(learner, sessionId, false);
-        } else if (session.isClosing()) {
+        } else if (!transfer(learner, sessionId, timeoutMillis)) {
             awaitEnd(learner, sessionId);
         } else {
-            owners.put(sessionId, learner);
-            session.timeoutMillis(timeoutMillis);
-            expiry.touch(sessionId, timeoutMillis, clock.monotonicMillis());
-            letGo(session);
+            if (role.fencesSessions()) {
+                propose.propose(propose.nextHeader(sessionId, MoveRecords.NO_TOKEN), MoveRecords.MOVED);
+            }
             boolean none = propose.proposed().isEmpty();
             goingOn.add(new GoingOn(learner, sessionId, none ? InFlight.AT_FRONT : propose.lastZxid()));
             confirm();
@@ -261,10 +327,9 @@ public final class LeaderStep {
     }
 
     private void letGo(Session<ClientConnection> session) {
-        ClientConnection before = session.connection();
+        ClientConnection before = session.revoke();
         if (before != null) {
             before.letGo();
-            session.detach(before);
             replies.close(before);
         }
     }

@@ -23,6 +23,7 @@ import io.zookit.wire.TxnCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,11 @@ import org.jspecify.annotations.Nullable;
  * everything before it is here, and a session goes on when the leader says so. Runs on the owner of the state.
  */
 public final class LearnerStep {
-    /** A session is told of to the leader this often while its client shows itself. */
-    private static final int TOUCHES_PER_TIMEOUT = 16;
+    /** Without leases, the activity of a session is reported at most once in this many milliseconds. */
+    private static final int TOUCH_INTERVAL_MILLIS = 50;
+
+    /** The body of a sync request for the root. */
+    private static final byte[] SYNC_ROOT = {0, 0, 0, 1, '/'};
 
     private final ReplicaState state;
     private final EnsembleConsensus consensus;
@@ -148,6 +152,17 @@ public final class LearnerStep {
         }
     }
 
+    /** Delays the responses of a new connection until the writes that earlier connections of its session have forwarded are applied here. */
+    public void awaitForwardedWrites(ClientConnection connection) {
+        if (role.forwards() && left.has(connection.sessionId())) {
+            InFlight barrier = InFlight.barrier(connection);
+            connection.waiting().add(barrier);
+            syncs.add(barrier);
+            consensus.forward(
+                    new ForwardedRequest(connection.sessionId(), 0, OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+        }
+    }
+
     /** The oldest sync is done: everything before it has been applied. */
     public void synced() {
         InFlight oldest = syncs.poll();
@@ -167,8 +182,28 @@ public final class LearnerStep {
 
     /** Has the leader make a session known to the whole ensemble. */
     public void create(long sessionId, int timeoutMillis) {
-        byte[] body = ByteBuffer.allocate(Integer.BYTES).putInt(timeoutMillis).array();
-        consensus.forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body, null));
+        consensus.forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null));
+    }
+
+    /** Requests that the leader log the move of a session to this server. */
+    public void move(long sessionId, int timeoutMillis, int token) {
+        statistics.countResumed();
+        consensus.forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body(timeoutMillis), null));
+    }
+
+    private static byte[] body(int timeoutMillis) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(timeoutMillis).array();
+    }
+
+    /** Closes the connections that are still trying to resume a session, because a newer one replaces them. */
+    public void supersede(long sessionId, ReplyStage replies) {
+        ArrayDeque<Resuming> clients = resuming.get(sessionId);
+        if (clients != null) {
+            for (Resuming client : clients) {
+                client.connection().letGo();
+                replies.close(client.connection());
+            }
+        }
     }
 
     /** The client that waits for a session that was opened now; {@code null} when it is not one of this server's. */
@@ -204,7 +239,7 @@ public final class LearnerStep {
     public void touched(Session<ClientConnection> session, ClientConnection connection) {
         long nowMillis = clock.monotonicMillis();
         if (nowMillis >= connection.nextTouchMillis()) {
-            connection.nextTouchMillis(nowMillis + session.timeoutMillis() / TOUCHES_PER_TIMEOUT);
+            connection.nextTouchMillis(nowMillis + TOUCH_INTERVAL_MILLIS);
             consensus.touched(session.id(), session.timeoutMillis());
         }
     }
@@ -226,6 +261,12 @@ public final class LearnerStep {
         }
         for (ArrayDeque<Resuming> clients : resuming.values()) {
             clients.forEach(client -> replies.close(client.connection()));
+        }
+        for (InFlight sync : syncs) {
+            ClientConnection connection = sync.connection();
+            if (connection != null && (connection.isClosed() || connection.isLetGo())) {
+                answers.abandon(connection);
+            }
         }
         opening.clear();
         resuming.clear();

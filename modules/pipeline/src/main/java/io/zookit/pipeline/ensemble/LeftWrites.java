@@ -54,6 +54,11 @@ final class LeftWrites {
         return oldest;
     }
 
+    /** Returns whether a closed connection of a session still has writes at the leader. */
+    boolean has(long sessionId) {
+        return bySession.containsKey(sessionId);
+    }
+
     /** Nothing comes back any more. */
     void end() {
         bySession.values().forEach(this::forget);

@@ -12,6 +12,7 @@ import io.zookit.operation.Caller;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.request.AnswerStep;
 import io.zookit.pipeline.request.ProposeStage;
+import io.zookit.pipeline.session.SessionMoves;
 import io.zookit.pipeline.session.SessionStep;
 import io.zookit.pipeline.snapshot.DigestLog;
 import io.zookit.pipeline.state.ReplicaState;
@@ -37,6 +38,7 @@ public final class ApplyStage {
     private final ProposeStage propose;
     private final AnswerStep answers;
     private final SessionStep sessions;
+    private final SessionMoves moves;
     private final Firing firing;
     private final DigestLog digests;
     private final AuditLog audit;
@@ -46,6 +48,7 @@ public final class ApplyStage {
             ProposeStage propose,
             AnswerStep answers,
             SessionStep sessions,
+            SessionMoves moves,
             AccessControl access,
             DigestLog digests,
             AuditLog audit) {
@@ -56,6 +59,7 @@ public final class ApplyStage {
         this.propose = propose;
         this.answers = answers;
         this.sessions = sessions;
+        this.moves = moves;
         this.firing = new Firing(state.watches(), access, statistics);
         this.digests = digests;
         this.audit = audit;
@@ -88,6 +92,7 @@ public final class ApplyStage {
     private void apply(InFlight write) {
         TxnHeader header = write.header();
         Txn txn = write.txn();
+        answers.answerAhead(write);
         firing.begin(header.zxid());
         if (txn instanceof Txn.CloseSession && audit.isOn()) {
             audit.sessionEnds(header.sessionId(), state.tree().ephemerals(header.sessionId()));
@@ -105,6 +110,8 @@ public final class ApplyStage {
             sessions.opened(header.sessionId(), open.timeoutMillis(), write);
         } else if (txn instanceof Txn.CloseSession) {
             sessions.closed(header.sessionId(), write);
+        } else if (txn instanceof Txn.Rejected rejected) {
+            moves.applied(header, rejected);
         }
         if (write.connection() != null) {
             answers.release(write.connection());

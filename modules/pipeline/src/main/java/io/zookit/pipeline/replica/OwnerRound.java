@@ -49,6 +49,7 @@ public final class OwnerRound {
         applyCommitted();
         stages.ensemble().leader().work();
         stages.requests().hold().work(nowMillis, stages.route()::route);
+        stages.prepare().resumeAuthentications();
         stages.role().changes().work(nowMillis);
         answerWords();
         takeRequests();
@@ -120,6 +121,7 @@ public final class OwnerRound {
 
     private void lookAtTheTime(long nowMillis) {
         stages.sessions().all().touchHeard();
+        stages.sessions().leases().work(nowMillis);
         stages.sessions().all().expire(takenTime.millis());
         stages.role().sweep().work(nowMillis);
         stages.role().readOnly().work(nowMillis);
@@ -147,8 +149,9 @@ public final class OwnerRound {
     }
 
     private long nextDeadlineMillis(long nowMillis) {
-        long sessions =
-                takenTime.isBehind() ? Long.MAX_VALUE : stages.sessions().all().nextDeadlineMillis();
+        long sessions = Math.min(
+                takenTime.isBehind() ? Long.MAX_VALUE : stages.sessions().all().nextDeadlineMillis(),
+                stages.sessions().leases().nextDeadlineMillis());
         long handshakes = stages.arrival().handshakes().nextDeadlineMillis();
         long verdicts = stages.arrival().authenticate().nextDeadlineMillis();
         long upkeep = Math.min(

@@ -16,6 +16,7 @@ import io.zookit.pipeline.request.RequestSteps;
 import io.zookit.pipeline.session.ConnectStep;
 import io.zookit.pipeline.session.SessionStep;
 import io.zookit.pipeline.session.SessionSteps;
+import java.util.ArrayDeque;
 
 /**
  * PREPARE: takes what connections bring off the request ring, and gives each kind to the step that knows it. Runs on the owner of the state.
@@ -29,6 +30,12 @@ public final class PrepareStage {
     private final WordStep words;
     private final AnswerStep answers;
     private final ReplyStage replies;
+
+    /** Results of authentication that wait for earlier requests. Their connections are not read meanwhile. */
+    private final ArrayDeque<Authentication> deferred = new ArrayDeque<>();
+
+    private record Authentication(
+            ClientConnection connection, int xid, boolean asked, AuthVerdict verdict, long receivedNanos) {}
 
     public PrepareStage(
             Statistics statistics, SessionSteps sessions, RouteStep route, WordStep words, RequestSteps requests) {
@@ -51,7 +58,9 @@ public final class PrepareStage {
         switch (event.kind()) {
             case REQUEST -> request(connection, event.request());
             case CONNECT -> connects.connect(connection, event.connectRequest());
-            case AUTHENTICATED -> authenticated(connection, event.xid(), event.asked(), event.verdict());
+            case AUTHENTICATED ->
+                authenticateInOrder(new Authentication(
+                        connection, event.xid(), event.asked(), event.verdict(), connection.readNanos()));
         }
     }
 
@@ -68,10 +77,27 @@ public final class PrepareStage {
         }
     }
 
-    /**
-     * The reply to an auth packet carries no zxid and does not wait for others (client protocol, auth); the one to a sasl request has its
-     * place among them.
-     */
+    /** New identities must not apply to requests that the client sent before them, and the response needs a lease like any other. */
+    private void authenticateInOrder(Authentication result) {
+        ClientConnection connection = result.connection();
+        boolean isNext = connection.waitingCount() == 0
+                && connection.held() == null
+                && connection.hasLeaseAt(result.receivedNanos());
+        if (isNext) {
+            authenticated(connection, result.xid(), result.asked(), result.verdict());
+        } else if (!connection.isClosed() && !connection.isLetGo()) {
+            deferred.add(result);
+        }
+    }
+
+    /** Completes the authentications whose earlier requests have been answered. */
+    void resumeAuthentications() {
+        for (int count = deferred.size(); count > 0; count--) {
+            authenticateInOrder(deferred.remove());
+        }
+    }
+
+    /** The response to an auth packet carries no zxid; the response to a SASL request does. */
     private void authenticated(ClientConnection connection, int xid, boolean asked, AuthVerdict verdict) {
         if (!connection.prove(verdict)) {
             replies.deny(connection, xid, asked);

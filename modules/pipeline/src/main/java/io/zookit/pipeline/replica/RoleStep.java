@@ -12,7 +12,9 @@ import io.zookit.pipeline.request.AnswerStep;
 import io.zookit.pipeline.request.HoldStep;
 import io.zookit.pipeline.request.ProposeStage;
 import io.zookit.pipeline.request.RequestSteps;
+import io.zookit.pipeline.session.SessionMoves;
 import io.zookit.pipeline.session.SessionStep;
+import io.zookit.pipeline.session.SessionSteps;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
@@ -20,6 +22,7 @@ import io.zookit.session.Session;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -41,6 +44,7 @@ public final class RoleStep {
     private final HoldStep hold;
     private final ReplyStage replies;
     private final SessionStep sessions;
+    private final SessionMoves moves;
     private final LearnerStep learner;
     private final LeaderStep leader;
     private final SweepStep sweep;
@@ -49,8 +53,11 @@ public final class RoleStep {
     private final boolean leaderServes;
     private final Summary unavailableMillis = new Summary();
     private long looked;
-    /** Of the last role. */
+    /** The epoch of the last role. */
     private long lastEpoch;
+
+    /** Whether the leader of the last role logged session moves. */
+    private boolean lastRoleFenced;
 
     private long sinceMillis;
 
@@ -62,7 +69,7 @@ public final class RoleStep {
             Set<ClientConnection> connections,
             ApplyStage apply,
             RequestSteps requests,
-            SessionStep sessions,
+            SessionSteps sessions,
             EnsembleSteps ensemble,
             SweepStep sweep,
             ReadOnlyStep readOnly,
@@ -75,7 +82,8 @@ public final class RoleStep {
         this.answers = requests.answers();
         this.hold = requests.hold();
         this.replies = requests.replies();
-        this.sessions = sessions;
+        this.sessions = sessions.all();
+        this.moves = sessions.moves();
         this.learner = ensemble.learner();
         this.leader = ensemble.leader();
         this.sweep = sweep;
@@ -116,38 +124,43 @@ public final class RoleStep {
      * A role begins: clients are served from now on.
      *
      * @param committedZxid everything up to here belongs to the state the role begins with
+     * @param previousEpoch with session fencing, the newest earlier epoch that may have committed a transaction; empty without fencing
      */
-    public void begin(Role next, long epoch, long committedZxid) {
+    public void begin(Role next, long epoch, long committedZxid, OptionalLong previousEpoch) {
         endReadOnly();
         long nowMillis = clock.monotonicMillis();
         unavailableMillis.add(nowMillis - sinceMillis);
         sinceMillis = nowMillis;
         apply.applyUpTo(committedZxid);
-        role.become(next, epoch);
+        role.become(next, epoch, previousEpoch.isPresent());
         if (role.leads()) {
             propose.beginEpoch(epoch);
             lead();
         }
         wait.end();
         learner.forgetLeft();
-        goOnWithClients(leaderServes || !role.leads(), epoch > lastEpoch);
+        goOnWithClients((leaderServes || !role.leads()) && knowsAllMoves(epoch, previousEpoch));
         lastEpoch = epoch;
+        lastRoleFenced = role.fencesSessions();
     }
 
     /**
-     * Serves the clients that have waited for this role, and asks again for what no leader has decided.
-     *
-     * @param serves whether this server takes clients in this role
-     * @param another whether it is another leader, or the same one elected again. One that has never ceased to lead still takes the sessions for those
-     *     of the link that was lost, and may carry out what it was asked for over it
+     * Returns whether the log proves which connections still own their sessions (see {@link SessionMoves}). That needs session fencing in the last
+     * role and in this one, and no epoch between them whose leader is unknown. It also needs a new epoch: a leader that never stopped leading may
+     * still execute requests that it received over the lost link.
      */
-    private void goOnWithClients(boolean serves, boolean another) {
+    private boolean knowsAllMoves(long epoch, OptionalLong previousEpoch) {
+        return lastRoleFenced && epoch > lastEpoch && previousEpoch.equals(OptionalLong.of(lastEpoch));
+    }
+
+    /** Keeps the connections that have waited for this role and retries their undecided requests, or closes them. */
+    private void goOnWithClients(boolean keep) {
         int clients = 0;
         for (ClientConnection connection : connections) {
             if (connection.session() == null || connection.isLetGo()) {
                 continue;
             }
-            if (serves && another && sessions.mayGoOn(connection)) {
+            if (keep && sessions.mayGoOn(connection)) {
                 clients++;
                 sessions.goOn(connection);
                 askAgain(connection);
@@ -156,7 +169,7 @@ public final class RoleStep {
             }
         }
         if (clients > 0) {
-            LOG.info("{} clients have waited and keep their connection", clients);
+            LOG.info("Kept {} client connections across the election", clients);
         }
     }
 
@@ -192,11 +205,13 @@ public final class RoleStep {
         answers.abandon(propose.proposed(), ClientConnection::isClosed);
         propose.endEpoch(loggedZxid);
         learner.end(replies);
+        moves.end();
         leader.end();
         sweep.end();
         sessions.end();
         ended.run();
-        letClientsGo("they cannot wait for another leader", connection -> !sessions.mayGoOn(connection));
+        letClientsGo(
+                "they cannot wait for another leader", connection -> !lastRoleFenced || !sessions.mayGoOn(connection));
         lookForLeader(sinceMillis);
     }
 

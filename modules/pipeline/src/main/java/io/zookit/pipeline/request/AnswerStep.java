@@ -146,7 +146,7 @@ public final class AnswerStep {
             ended(connection, first);
             Request request = first.request();
             if (request == null) {
-                // Its session has begun, and it may be silent from now on.
+                // A new session or a barrier. The connection may be idle from now on.
                 connection.endWaiting();
             } else if (request instanceof WriteRequest<?> write) {
                 answerWrite(connection, write, first.txn(), first.outcome());
@@ -154,6 +154,39 @@ public final class AnswerStep {
                 answer(connection, (ReadRequest<?>) request);
             }
         }
+    }
+
+    /** Delays the responses of a connection until a zxid has been applied. */
+    public void awaitApplied(ClientConnection connection, long zxid) {
+        InFlight barrier = InFlight.barrier(connection, zxid);
+        connection.waiting().add(barrier);
+        barriers.add(barrier);
+    }
+
+    /**
+     * Responds to everything that a client sent before a write. Call this directly before the write is applied, so that no earlier read sees it.
+     *
+     * <p>An earlier sync is complete at this point even if the leader's response to it is still in flight: the write was proposed after the sync
+     * arrived, and everything committed before the write has been applied. SESSION_MOVED is excluded because it may belong to a request with the
+     * same xid from another connection.
+     */
+    public void answerAhead(InFlight write) {
+        ClientConnection connection = write.connection();
+        if (connection == null || connection.waiting().peek() == write) {
+            return;
+        }
+        if (write.txn() instanceof Txn.Rejected rejected && rejected.code() == ErrorCode.SESSION_MOVED.code()) {
+            return;
+        }
+        for (InFlight earlier : connection.waiting()) {
+            if (earlier == write) {
+                break;
+            }
+            if (earlier.isAway() && !isWrite(earlier)) {
+                earlier.arrived();
+            }
+        }
+        release(connection);
     }
 
     /** Lets requests go that waited for a zxid and not for a reply of their own connection. */
@@ -186,38 +219,39 @@ public final class AnswerStep {
         connection.waiting().clear();
     }
 
-    private static boolean isUndecided(InFlight waiting) {
-        return waiting.isAway() && waiting.request() instanceof WriteRequest<?>;
+    private static boolean isWrite(InFlight waiting) {
+        return waiting.request() instanceof WriteRequest<?>;
     }
 
     /**
-     * There is another leader, and a client that waits for answers goes on. All that earlier leaders have decided is in the log by now, so a write
-     * that is not was never carried out, and can be asked for again.
+     * Removes the requests of a connection that must be retried with a new leader. The log now holds everything that earlier leaders have decided,
+     * so a write that is not in it was never executed. A pending sync is retried too, unless a logged write follows it ({@link #answerAhead}).
      *
-     * @return the first such write of the client and what it has asked for after it, in order; nothing of it waits here any more
+     * @return the first such request and all later ones, in order
      */
     public List<Request> undecided(ClientConnection connection) {
         ArrayDeque<InFlight> waiting = connection.waiting();
-        int decided = 0;
+        int kept = waiting.size();
+        int index = 0;
+        boolean writeLost = false;
         for (InFlight each : waiting) {
-            if (isUndecided(each)) {
-                break;
-            }
             if (each.isAway()) {
-                // A sync: the new leader has begun with all that was committed before.
-                each.arrived();
+                kept = Math.min(kept, index);
+                writeLost |= isWrite(each);
+            } else if (isWrite(each)) {
+                Check.state(!writeLost, "a write was decided before an earlier one");
+                kept = waiting.size();
             }
-            decided++;
+            index++;
         }
         ArrayDeque<Request> again = new ArrayDeque<>();
-        while (waiting.size() > decided) {
+        while (waiting.size() > kept) {
             InFlight last = waiting.removeLast();
-            Request request = Objects.requireNonNull(last.request(), "request");
-            Check.state(
-                    last.isAway() || !(request instanceof WriteRequest<?>),
-                    "a write was decided before an earlier one");
             ended(connection, last);
-            again.addFirst(request);
+            Request request = last.request();
+            if (request != null) {
+                again.addFirst(request);
+            }
         }
         release(connection);
         return List.copyOf(again);

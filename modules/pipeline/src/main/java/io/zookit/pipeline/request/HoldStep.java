@@ -11,12 +11,15 @@ import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.session.Session;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
  * Puts requests aside while their client has not taken earlier answers, or while all clients together have left too much unread and the
  * answer would be long. They are carried out in their order as soon as there is room. What a client sends meanwhile is read and put aside
  * too, because a client may finish writing before it reads; there is a bound for that as well, from which on the client is not read.
+ *
+ * <p>A request also waits here while the lease of its session does not cover it ({@code SessionLeases}).
  *
  * <p>Runs on the owner of the state.
  */
@@ -65,7 +68,10 @@ public final class HoldStep {
      */
     public boolean holds(ClientConnection connection, Request request) {
         HeldRequests held = connection.held();
-        if (held == null) {
+        if (held == null && lacksLease(connection, request)) {
+            held = new HeldRequests();
+            connection.held(held);
+        } else if (held == null) {
             if (mayGo(connection, request)) {
                 return false;
             }
@@ -82,14 +88,27 @@ public final class HoldStep {
         return true;
     }
 
-    /** Puts requests aside that have been carried out in vain; those that come later wait behind them. */
+    /** Queues requests for a retry, ahead of those that the connection already has waiting here. */
     public void again(ClientConnection connection, List<Request> requests) {
-        HeldRequests held = new HeldRequests();
+        HeldRequests held = Objects.requireNonNullElseGet(connection.held(), HeldRequests::new);
         connection.held(held);
-        for (Request request : requests) {
-            add(connection, held, request);
+        for (int i = requests.size() - 1; i >= 0; i--) {
+            held.addFirst(requests.get(i));
+            account(connection, held, requests.get(i));
         }
         ready.add(connection);
+    }
+
+    /** Resumes the waiting requests of a connection whose lease has been extended. */
+    public void leaseExtended(ClientConnection connection) {
+        if (connection.held() != null) {
+            ready.add(connection);
+        }
+    }
+
+    /** A closed connection gets no responses, so it needs no lease. */
+    private static boolean lacksLease(ClientConnection connection, Request request) {
+        return !connection.hasLeaseAt(request.receivedNanos()) && !connection.isClosed();
     }
 
     private boolean mayGo(ClientConnection connection, Request request) {
@@ -107,8 +126,12 @@ public final class HoldStep {
     }
 
     private void add(ClientConnection connection, HeldRequests held, Request request) {
-        inFlight.remove(request.frameBytes());
         held.add(request);
+        account(connection, held, request);
+    }
+
+    private void account(ClientConnection connection, HeldRequests held, Request request) {
+        inFlight.remove(request.frameBytes());
         requestBytes += HeldRequests.cost(request);
         // A client may have as much as it leaves to others: one alone half of all, and never all of it.
         if (held.bytes() > requestBytesMax - requestBytes) {
@@ -169,6 +192,10 @@ public final class HoldStep {
         while ((first = held.first()) != null) {
             if (!propose.hasCredit()) {
                 ready.addFirst(connection);
+                return;
+            }
+            if (lacksLease(connection, first)) {
+                readAgain(connection, held);
                 return;
             }
             if (!mayGo(connection, first)) {

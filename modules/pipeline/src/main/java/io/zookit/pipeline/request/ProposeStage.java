@@ -120,6 +120,17 @@ public final class ProposeStage {
         return false;
     }
 
+    /** Returns the zxid of the newest transaction of a session that is proposed and not yet applied, or 0 if there is none. */
+    public long newestInFlight(long sessionId) {
+        for (Iterator<InFlight> writes = proposed.descendingIterator(); writes.hasNext(); ) {
+            TxnHeader header = writes.next().header();
+            if (header.sessionId() == sessionId) {
+                return header.zxid();
+            }
+        }
+        return 0;
+    }
+
     /** The header of the next transaction. Nothing is used up until it is proposed. */
     public TxnHeader nextHeader(long sessionId, int cxid) {
         long next = Zxid.counter(lastZxid) == Zxid.COUNTER_MAX ? Zxid.of(Zxid.epoch(lastZxid) + 1, 1) : lastZxid + 1;

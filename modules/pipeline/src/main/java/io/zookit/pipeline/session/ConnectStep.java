@@ -16,6 +16,7 @@ import io.zookit.session.Session;
 import io.zookit.session.SessionTimeouts;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ public final class ConnectStep {
     private final ReplicaState state;
     private final ServerRole role;
     private final SessionStep sessions;
+    private final SessionMoves moves;
     private final LocalSessionStep localSessions;
     private final LearnerStep learner;
     private final LeaderStep leader;
@@ -42,6 +44,7 @@ public final class ConnectStep {
     public ConnectStep(
             ServerContext server,
             SessionStep sessions,
+            SessionMoves moves,
             LocalSessionStep localSessions,
             EnsembleSteps ensemble,
             ProposeStage propose,
@@ -53,6 +56,7 @@ public final class ConnectStep {
         this.state = server.state();
         this.role = server.role();
         this.sessions = sessions;
+        this.moves = moves;
         this.localSessions = localSessions;
         this.learner = ensemble.learner();
         this.leader = ensemble.leader();
@@ -96,6 +100,7 @@ public final class ConnectStep {
         }
         int timeoutMillis = SessionTimeouts.negotiate(
                 request.timeoutMillis(), options.sessionTimeoutMillisMin(), options.sessionTimeoutMillisMax());
+        connection.activeNanos(server.clock().monotonicNanos());
         if (request.sessionId() == 0) {
             open(connection, timeoutMillis);
         } else {
@@ -132,13 +137,28 @@ public final class ConnectStep {
             replies.close(connection);
         } else if (!matches) {
             sessions.refuse(connection, request.sessionId());
+        } else if (movesByTransaction(request.sessionId(), local)) {
+            moves.request(connection, request.sessionId(), timeoutMillis);
         } else if (local != null) {
             resumeHere(connection, local, timeoutMillis);
         } else if (role.forwards()) {
+            sessions.disconnectEarlier(request.sessionId());
+            learner.supersede(request.sessionId(), replies);
             learner.resume(connection, request.sessionId(), timeoutMillis);
         } else {
             resumeByLeader(connection, request, timeoutMillis);
         }
+    }
+
+    /** With local sessions, an unknown id is probably a local session that has ended, and refusing it must not cost a transaction. */
+    private boolean movesByTransaction(long sessionId, @Nullable Session<ClientConnection> local) {
+        if (!role.fencesSessions()) {
+            return false;
+        }
+        if (local != null) {
+            return !local.isLocal();
+        }
+        return !localSessions.opensLocal() || state.sessions().find(sessionId) != null || leader.isOpening(sessionId);
     }
 
     private void resumeHere(ClientConnection connection, Session<ClientConnection> local, int timeoutMillis) {
@@ -169,12 +189,16 @@ public final class ConnectStep {
     /** The leader says whether a client may go on with its session here. */
     public void revalidated(long sessionId, boolean valid) {
         LearnerStep.Resuming client = learner.revalidated(sessionId);
-        if (client == null || client.connection().isClosed()) {
+        if (client == null
+                || client.connection().isClosed()
+                || client.connection().isLetGo()) {
             return;
         }
         Session<ClientConnection> session = state.sessions().find(sessionId);
         if (!valid) {
             sessions.refuse(client.connection(), sessionId);
+        } else if (role.fencesSessions()) {
+            moves.request(client.connection(), sessionId, client.timeoutMillis());
         } else if (session == null) {
             learner.awaitOpened(sessionId, client.connection());
         } else {
@@ -184,6 +208,6 @@ public final class ConnectStep {
 
     private void goOn(ClientConnection connection, Session<ClientConnection> session, int timeoutMillis) {
         session.timeoutMillis(timeoutMillis);
-        sessions.attach(connection, session);
+        sessions.resume(connection, session);
     }
 }

@@ -1,24 +1,30 @@
 package io.zookit.pipeline.session;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.Statistics;
 import io.zookit.operation.CloseSessionOperation;
+import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ClientConnection.Phase;
+import io.zookit.pipeline.connection.HeldRequests;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.ensemble.EnsembleSteps;
 import io.zookit.pipeline.ensemble.LeaderStep;
 import io.zookit.pipeline.ensemble.LearnerStep;
+import io.zookit.pipeline.request.AnswerStep;
 import io.zookit.pipeline.request.ProposeStage;
+import io.zookit.pipeline.request.RequestSteps;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionPasswords;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.session.SessionExpiry;
 import io.zookit.wire.ConnectResponse;
 import java.util.ArrayDeque;
@@ -27,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +57,9 @@ public final class SessionStep {
     private final ReplyStage replies;
     private final SessionExpiry expiry;
     private final SessionPasswords passwords;
+    private final SessionLeases leases;
+    private final AnswerStep answers;
+    private final ServerClock clock;
     private final ArrayDeque<Long> expired = new ArrayDeque<>();
     private final List<ClientConnection> heard = new ArrayList<>();
     /** Clients that want to go on with a session whose end is proposed. */
@@ -63,8 +73,8 @@ public final class SessionStep {
             ServerContext server,
             LocalSessionStep localSessions,
             EnsembleSteps ensemble,
-            ProposeStage propose,
-            ReplyStage replies,
+            RequestSteps requests,
+            SessionLeases leases,
             SessionExpiry expiry,
             SessionPasswords passwords) {
         this.state = server.state();
@@ -73,8 +83,11 @@ public final class SessionStep {
         this.localSessions = localSessions;
         this.learner = ensemble.learner();
         this.leader = ensemble.leader();
-        this.propose = propose;
-        this.replies = replies;
+        this.propose = requests.propose();
+        this.answers = requests.answers();
+        this.replies = requests.replies();
+        this.leases = leases;
+        this.clock = server.clock();
         this.expiry = expiry;
         this.passwords = passwords;
     }
@@ -112,6 +125,7 @@ public final class SessionStep {
     /** The role has ended: the next leader decides which sessions expire, and ends that were on their way may never come. */
     public void end() {
         expired.clear();
+        leases.end();
         localSessions.end();
         for (List<ClientConnection> connections : late.values()) {
             connections.forEach(replies::close);
@@ -133,7 +147,7 @@ public final class SessionStep {
                 && connection.term() == role.term()
                 && !connection.isLetGo()
                 && !(session.isLocal() && session.isClosing())
-                && (session.connection() == connection || session.connection() == null);
+                && connection.isLatest();
     }
 
     /** A client may not go on with a session, or the session is over. */
@@ -155,8 +169,12 @@ public final class SessionStep {
                 ? state.sessions().add(sessionId, timeoutMillis)
                 : state.sessions().add(upgraded);
         if (role.leads()) {
-            expiry.touch(sessionId, timeoutMillis, nowMillis);
+            expiry.touch(sessionId, timeoutMillis, clock.monotonicMillis());
             leader.opened(session);
+        }
+        if (upgraded != null && session.connection() != null && role.fencesSessions()) {
+            // A local session needs no lease. The next request waits for the first renewal.
+            leases.revoke(session.connection());
         }
         ClientConnection connection = write.connection() == null ? learner.opened(sessionId) : write.connection();
         if (connection != null && !connection.isClosed()) {
@@ -172,18 +190,40 @@ public final class SessionStep {
                 .answered(OpCode.CREATE_SESSION, 0, state.tree().lastZxid(), MILLISECONDS.toNanos(nowMillis), 0);
     }
 
-    /** A session goes on with this connection, and no other one. */
+    /** Disconnects the connection that a session has at this server. Its queued requests, and those of closed connections, are dropped. */
+    void disconnectEarlier(long sessionId) {
+        Session<ClientConnection> session = state.findSession(sessionId);
+        if (session != null) {
+            disconnect(session.revoke());
+        }
+    }
+
+    private void disconnect(@Nullable ClientConnection earlier) {
+        if (earlier != null) {
+            // The writes that it has forwarded come back before any of the next connection.
+            learner.disconnected(earlier);
+            earlier.letGo();
+            replies.close(earlier);
+        }
+    }
+
+    /** Resumes a session without a move transaction. The new connection gets no response until the session's earlier writes are applied. */
+    void resume(ClientConnection connection, Session<ClientConnection> session) {
+        attach(connection, session);
+        long inFlightZxid = propose.newestInFlight(session.id());
+        if (inFlightZxid != 0) {
+            answers.awaitApplied(connection, inFlightZxid);
+        }
+        learner.awaitForwardedWrites(connection);
+    }
+
+    /** Makes this the only connection of a session, and sends the connect response. */
     void attach(ClientConnection connection, Session<ClientConnection> session) {
         ClientConnection before = session.attach(connection);
-        if (before != null && before != connection) {
-            // What it has asked for comes back before anything of the new one.
-            learner.disconnected(before);
-            // What it has sent and was not carried out is older than all that comes from now on.
-            before.letGo();
-            replies.close(before);
-        }
+        disconnect(before == connection ? null : before);
         connection.session(session, role.term());
-        touch(connection);
+        leases.start(connection, session);
+        touch(connection, clock.monotonicNanos());
         if (!session.isLocal()) {
             leader.isHere(session.id());
         }
@@ -195,25 +235,29 @@ public final class SessionStep {
         connection.transport().resumeReading();
     }
 
-    /** Whether a client can go on with its session in another role: all members know the session, and the client takes its answers. */
+    /**
+     * Returns whether a connection can be kept across an election: its session is global and still attached to it, and it has no deferred requests
+     * other than those that wait for a lease.
+     */
     public boolean mayGoOn(ClientConnection connection) {
         Session<ClientConnection> session = connection.session();
+        HeldRequests held = connection.held();
+        Request deferred = held == null ? null : held.first();
         return session != null
                 && session.connection() == connection
                 && state.sessions().find(session.id()) == session
-                && connection.held() == null;
+                && (deferred == null || !connection.hasLeaseAt(deferred.receivedNanos()));
     }
 
-    /**
-     * The server has another role, and a client that may go on does. The new leader takes it for a client of the first server that tells of it,
-     * so one that has gone to another server meanwhile is not fetched back.
-     */
+    /** Keeps a connection in the new role. {@link SessionMoves} shows that no other member keeps one for the same session. */
     public void goOn(ClientConnection connection) {
         Session<ClientConnection> session = Objects.requireNonNull(connection.session(), "session");
         connection.session(session, role.term());
-        connection.nextTouchMillis(Long.MIN_VALUE);
         if (role.leads()) {
             leader.isHere(session.id());
+        }
+        if (!connection.hasLeaseAt(connection.activeNanos())) {
+            touch(connection, clock.monotonicNanos());
         }
     }
 
@@ -253,21 +297,33 @@ public final class SessionStep {
 
     /** Keeps the sessions alive that were heard from in this turn, each touched once. */
     public void touchHeard() {
+        if (heard.isEmpty()) {
+            return;
+        }
+        // Not the start of the turn: the process may have paused since, and requests may have been sent during the
+        // pause.
+        long nowNanos = clock.monotonicNanos();
         for (int i = 0; i < heard.size(); i++) {
             ClientConnection connection = heard.get(i);
             connection.heard(false);
-            touch(connection);
+            touch(connection, nowNanos);
         }
         heard.clear();
     }
 
-    private void touch(ClientConnection connection) {
+    private void touch(ClientConnection connection, long nowNanos) {
         Session<ClientConnection> session = connection.session();
         if (session == null || session.isClosing() || session.connection() != connection) {
             return;
         }
         if (session.isLocal() || role.leads()) {
-            expiry.touch(session.id(), session.timeoutMillis(), nowMillis);
+            expiry.touch(session.id(), session.timeoutMillis(), NANOSECONDS.toMillis(nowNanos));
+        }
+        if (session.isLocal()) {
+            return;
+        }
+        if (role.fencesSessions()) {
+            leases.active(connection, session, nowNanos);
         } else if (role.forwards()) {
             learner.touched(session, connection);
         }
@@ -309,6 +365,10 @@ public final class SessionStep {
                 return;
             }
             session.markClosing();
+            if (session.connection() != null) {
+                // A response from now on would make the client believe that its session lives.
+                leases.revoke(session.connection());
+            }
             statistics.countSessionExpired();
             LOG.info("session 0x{} expired after {} ms", Long.toHexString(sessionId), session.timeoutMillis());
         } else if (state.pending().ephemerals(sessionId).isEmpty()) {

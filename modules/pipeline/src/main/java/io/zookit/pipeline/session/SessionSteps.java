@@ -6,5 +6,8 @@ package io.zookit.pipeline.session;
  * @param connects answers connect requests
  * @param all keeps sessions
  * @param local keeps those that this server alone knows
+ * @param moves moves sessions between connections in an ensemble
+ * @param leases decides for how long a member may respond to a client
  */
-public record SessionSteps(ConnectStep connects, SessionStep all, LocalSessionStep local) {}
+public record SessionSteps(
+        ConnectStep connects, SessionStep all, LocalSessionStep local, SessionMoves moves, SessionLeases leases) {}

@@ -14,6 +14,7 @@ public final class ServerRole {
     private volatile long firstZxid;
     private volatile boolean readOnly;
     private int term;
+    private boolean fencesSessions;
 
     /**
      * @param alone whether there is no ensemble
@@ -29,10 +30,28 @@ public final class ServerRole {
      * @param epoch the epoch it holds in
      */
     public void become(Role next, long epoch) {
+        become(next, epoch, false);
+    }
+
+    /**
+     * Takes a role on.
+     *
+     * @param fencing see {@link #fencesSessions}
+     */
+    public void become(Role next, long epoch, boolean fencing) {
+        fencesSessions = fencing;
         term++;
         firstZxid = Zxid.of(epoch, 0);
         readOnly = false;
         role = next;
+    }
+
+    /**
+     * Returns whether the current leader logs session moves and renews leases. It is false for a standalone server, and under a leader of Apache
+     * ZooKeeper or of a Zookit version without this extension. Not thread-safe.
+     */
+    public boolean fencesSessions() {
+        return fencesSessions;
     }
 
     public Role now() {

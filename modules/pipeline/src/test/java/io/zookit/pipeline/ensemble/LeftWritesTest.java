@@ -95,7 +95,7 @@ class LeftWritesTest {
         Request create = SessionWorld.request(OpCode.CREATE, 1, SessionWorld.create("/b", false));
         world.learner.forward(next.connection, create);
         arrives(1, first.sessionId(), 1, "/a");
-        assertEquals(1, next.connection.waitingCount());
+        assertEquals(2, next.connection.waitingCount(), "the barrier behind the earlier write, and the new write");
         arrives(2, first.sessionId(), 1, "/b");
         assertEquals(0, next.connection.waitingCount());
     }
@@ -111,7 +111,7 @@ class LeftWritesTest {
                 next.connection, SessionWorld.request(OpCode.CREATE, 1, SessionWorld.create("/b", false)));
         world.lose(first);
         arrives(1, first.sessionId(), 1, "/a");
-        assertEquals(1, next.connection.waitingCount());
+        assertEquals(2, next.connection.waitingCount(), "the barrier behind the earlier write, and the new write");
         arrives(2, first.sessionId(), 1, "/b");
         assertEquals(0, next.connection.waitingCount());
     }

@@ -5,19 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
-import io.zookit.monitoring.LimitBites;
 import io.zookit.pipeline.SessionWorld;
 import io.zookit.pipeline.SessionWorld.Client;
-import io.zookit.pipeline.arrival.DecodeStageTest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.ensemble.EnsembleSteps;
-import io.zookit.pipeline.request.CommitStage;
+import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.pipeline.request.HoldStep;
-import io.zookit.pipeline.request.RequestSteps;
+import io.zookit.pipeline.session.SessionSteps;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.SweepPolicy;
 import io.zookit.spi.consensus.Role;
@@ -26,6 +25,7 @@ import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,34 +37,32 @@ class RoleStepTest {
 
     private final SessionWorld world = new SessionWorld();
     private final Set<ClientConnection> connections = new HashSet<>();
-    private final HoldStep hold = new HoldStep(
-            world.replies.unread(),
-            world.answers,
-            world.inFlight,
-            world.propose,
-            new LimitBites(world.clock),
-            DecodeStageTest.options());
+    private final HoldStep hold = world.hold;
     private final RoleStep step = roleStep();
 
     private RoleStep roleStep() {
-        RequestSteps requests = new RequestSteps(
-                hold, world.transactions, world.propose, new CommitStage(() -> {}, 0), world.answers, world.replies);
+
         SweepStep sweep = new SweepStep(world.server, world.propose, new SweepPolicy(60_000, 1, 0));
         return new RoleStep(
                 world.server,
                 connections,
                 world.apply,
-                requests,
-                world.sessions,
+                world.requests,
+                new SessionSteps(world.connects, world.sessions, world.localSessions, world.moves, world.leases),
                 new EnsembleSteps(world.learner, world.leader),
                 sweep,
                 new ReadOnlyStep(world.role, EnsembleOptions.NEVER),
                 EnsembleOptions.DEFAULT);
     }
 
+    /** Starts a role with session fencing, in the epoch directly after the previous one. */
+    private void begin(Role role, long epoch, long committedZxid) {
+        step.begin(role, epoch, committedZxid, OptionalLong.of(epoch - 1));
+    }
+
     @BeforeEach
     void lead() {
-        step.begin(Role.LEADING, 1, 0);
+        begin(Role.LEADING, 1, 0);
     }
 
     private Client open() {
@@ -108,7 +106,7 @@ class RoleStepTest {
         endRole();
         assertTrue(step.clientsWait());
         assertFalse(world.sessions.owns(client.connection));
-        step.begin(Role.FOLLOWING, 2, world.state.tree().lastZxid());
+        begin(Role.FOLLOWING, 2, world.state.tree().lastZxid());
         assertFalse(step.clientsWait());
         assertFalse(client.transport.isClosed());
         assertTrue(world.sessions.owns(client.connection));
@@ -120,7 +118,7 @@ class RoleStepTest {
         write(client, 0);
         endRole();
         assertEquals(1, client.connection.waitingCount());
-        step.begin(Role.FOLLOWING, 2, world.propose.lastZxid());
+        begin(Role.FOLLOWING, 2, world.propose.lastZxid());
         assertEquals(0, client.connection.waitingCount());
         assertNull(client.connection.held());
     }
@@ -132,7 +130,7 @@ class RoleStepTest {
         long logged = world.propose.lastZxid();
         write(client, 0);
         step.end(logged, logged, () -> {});
-        step.begin(Role.FOLLOWING, 2, logged);
+        begin(Role.FOLLOWING, 2, logged);
         List<OpCode> again = new ArrayList<>();
         hold.work(0, (connection, request) -> again.add(request.code()));
         assertEquals(List.of(OpCode.CREATE), again);
@@ -145,7 +143,7 @@ class RoleStepTest {
         Client client = open();
         long zxid = world.propose.lastZxid();
         step.end(zxid, zxid, () -> {});
-        step.begin(Role.FOLLOWING, 2, zxid);
+        begin(Role.FOLLOWING, 2, zxid);
         world.learner.forward(
                 client.connection, SessionWorld.request(OpCode.CREATE, 1, SessionWorld.create("/a", false)));
         step.end(zxid, zxid, () -> {});
@@ -154,7 +152,7 @@ class RoleStepTest {
         TxnHeader header = new TxnHeader(client.sessionId(), 1, decided, 1);
         TxnCodec.write(record, header, new Txn.Rejected(-1), null);
         world.learner.logged(decided, record.toByteArray());
-        step.begin(Role.FOLLOWING, 3, decided);
+        begin(Role.FOLLOWING, 3, decided);
         assertEquals(0, client.connection.waitingCount());
         assertNull(client.connection.held());
         assertTrue(world.sessions.owns(client.connection));
@@ -170,11 +168,11 @@ class RoleStepTest {
         Client idle = open();
         long zxid = world.propose.lastZxid();
         step.end(zxid, zxid, () -> {});
-        step.begin(Role.FOLLOWING, 2, zxid);
+        begin(Role.FOLLOWING, 2, zxid);
         world.learner.forward(
                 writing.connection, SessionWorld.request(OpCode.CREATE, 1, SessionWorld.create("/a", false)));
         step.end(zxid, zxid, () -> {});
-        step.begin(Role.FOLLOWING, 2, zxid);
+        begin(Role.FOLLOWING, 2, zxid);
         assertTrue(writing.connection.isLetGo());
         assertTrue(idle.connection.isLetGo());
     }
@@ -185,17 +183,80 @@ class RoleStepTest {
         Client first = open();
         long zxid = world.propose.lastZxid();
         step.end(zxid, zxid, () -> {});
-        step.begin(Role.FOLLOWING, 2, zxid);
+        begin(Role.FOLLOWING, 2, zxid);
         world.learner.forward(
                 first.connection, SessionWorld.request(OpCode.CREATE, 1, SessionWorld.create("/a", false)));
         Client second = world.resume(first.sessionId());
         connections.add(second.connection);
-        world.connects.revalidated(first.sessionId(), true);
+        world.commitFromLeader(first.sessionId(), 1, new Txn.Rejected(-1));
+        world.commitMove();
+        zxid = world.propose.lastZxid();
         step.end(zxid, zxid, () -> {});
-        step.begin(Role.FOLLOWING, 3, zxid);
+        begin(Role.FOLLOWING, 3, zxid);
         assertTrue(first.connection.isLetGo());
         assertEquals(0, first.connection.waitingCount());
         assertTrue(world.sessions.owns(second.connection));
+    }
+
+    @Test
+    void aConnectionIsClosedWhenItsSessionHasMovedDuringTheElection() {
+        Client client = open();
+        long zxid = world.propose.lastZxid();
+        write(client, 0);
+        step.end(zxid, zxid, () -> {});
+        world.logFromLeader(
+                client.sessionId(), MoveRecords.token(2, 1), new Txn.Rejected(ErrorCode.SESSION_MOVED.code()));
+
+        begin(Role.FOLLOWING, 2, world.propose.lastZxid());
+
+        assertTrue(client.connection.isLetGo());
+        assertNull(client.connection.held(), "its write must not be retried");
+        assertTrue(world.propose.hasCredit());
+    }
+
+    @Test
+    void connectionsAreClosedUnderANewLeaderWithoutFencing() {
+        Client client = open();
+        endRole();
+
+        step.begin(Role.FOLLOWING, 2, world.propose.lastZxid(), OptionalLong.empty());
+
+        assertTrue(client.connection.isLetGo());
+    }
+
+    @Test
+    void connectionsAreClosedAtOnceWhenALeaderWithoutFencingIsLost() {
+        endRole();
+        step.begin(Role.LEADING, 2, 0, OptionalLong.empty());
+        Client client = open();
+
+        endRole();
+
+        assertTrue(client.connection.isLetGo());
+    }
+
+    @Test
+    void connectionsAreClosedWhenThisServerHasMissedAnEpoch() {
+        Client client = open();
+        endRole();
+
+        step.begin(Role.FOLLOWING, 3, world.propose.lastZxid(), OptionalLong.of(2));
+
+        assertTrue(client.connection.isLetGo());
+    }
+
+    /** The new leader may have been replaced already, so only a new quorum round can complete the sync. */
+    @Test
+    void aPendingSyncIsRetriedWithTheNewLeader() {
+        Client client = open();
+        world.learner.sync(client.connection, SessionWorld.request(OpCode.SYNC, 1, new byte[] {0, 0, 0, 1, '/'}));
+        endRole();
+
+        begin(Role.FOLLOWING, 2, world.propose.lastZxid());
+
+        List<OpCode> again = new ArrayList<>();
+        hold.work(0, (connection, request) -> again.add(request.code()));
+        assertEquals(List.of(OpCode.SYNC), again);
     }
 
     @Test
@@ -226,7 +287,7 @@ class RoleStepTest {
         Client idle = open();
         endRole();
         world.state.sessions().remove(idle.sessionId());
-        step.begin(Role.FOLLOWING, 2, world.state.tree().lastZxid());
+        begin(Role.FOLLOWING, 2, world.state.tree().lastZxid());
         assertTrue(idle.connection.isLetGo());
     }
 

@@ -166,6 +166,15 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
     }
 
     @Override
+    public boolean deleteAfter(long zxid) {
+        boolean deleted = storage.snapshots().deleteAfter(zxid);
+        data.snapshotTaken(zxids().isEmpty() ? 0 : zxids().get(0));
+        listener.cutBegins(data.lastZxid());
+        listener.cutAfter(data.lastZxid());
+        return deleted;
+    }
+
+    @Override
     public SnapshotWriter write(long zxid) {
         SnapshotWriter writer = storage.snapshots().write(zxid);
         return new SnapshotWriter() {

@@ -43,6 +43,36 @@ public interface EnsembleConsensus extends Consensus {
     void touched(long sessionId, int timeoutMillis);
 
     /**
+     * While following or observing: requests that the leader restart the timeout of these sessions. The leader's replica receives
+     * {@link EnsembleReplica#leasesRequested}, and {@link EnsembleReplica#leasesRenewed} follows here.
+     *
+     * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
+     */
+    default void renewLeases(List<TouchedSession> sessions) {
+        throw new UnsupportedOperationException("This consensus does not support session leases");
+    }
+
+    /**
+     * While leading: the response to {@link EnsembleReplica#leasesRequested}. The consensus delivers it to the learner once a quorum has confirmed,
+     * after this call, that this server still leads. It does not wait for the log.
+     *
+     * @param refused the ids of the sessions that were not renewed
+     * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
+     */
+    default void confirmLeasesFor(long learner, List<Long> refused) {
+        throw new UnsupportedOperationException("This consensus does not support session leases");
+    }
+
+    /**
+     * While leading: like {@link #confirmLeasesFor}, for the clients of this server. {@link EnsembleReplica#leasesRenewed} follows here.
+     *
+     * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
+     */
+    default void confirmLeases(List<Long> refused) {
+        throw new UnsupportedOperationException("This consensus does not support session leases");
+    }
+
+    /**
      * While leading: what a client's request for other members comes to. What is proposable is written down as a transaction of the type
      * reconfig that sets the data of {@code /zookeeper/config} to the answer's text, its version to -1, and is given to {@link #propose}
      * like any other, before the next question: the consensus knows it by its type. It counts from its commit, and
@@ -79,7 +109,7 @@ public interface EnsembleConsensus extends Consensus {
 
     /**
      * A round of the replica is over, in which it may have called {@link #propose}, {@link #forward}, {@link #sync}, {@link #syncFor},
-     * {@link #revalidate}, {@link #revalidated} or {@link #touched}. What that has left to the consensus can be done on this thread, so that none has
+     * {@link #revalidate}, {@link #revalidated}, {@link #touched} or a method for leases. What that has left to the consensus can be done on this thread, so that none has
      * to be woken for it. The replica may be called meanwhile, {@link Replica#roleChanged} included.
      *
      * <p>A replica that calls this does so after each of its rounds, and makes those calls in no other place. For one that never does, the consensus

@@ -71,6 +71,27 @@ public interface EnsembleReplica extends Replica {
     void revalidated(long sessionId, boolean valid);
 
     /**
+     * Enables session fencing for the next role; called directly before {@link #roleChanged}. The consensus guarantees that the leader's replica
+     * receives this call too, and that it implements {@link EnsembleConsensus#renewLeases} and the two methods that confirm leases.
+     *
+     * <p>With fencing, the replicas log every session move as a transaction and respond to a client only while its session holds a lease. Without
+     * it, they use {@link EnsembleConsensus#revalidate} and {@link EnsembleConsensus#touched}, and close client connections at every election.
+     *
+     * @param previousEpoch no epoch after this one and before the new one has committed a transaction
+     */
+    default void sessionFencingEnabled(long previousEpoch) {}
+
+    /** While leading: a learner has called {@link EnsembleConsensus#renewLeases}. {@link EnsembleConsensus#confirmLeasesFor} is the response. */
+    default void leasesRequested(long learner, List<TouchedSession> sessions) {}
+
+    /**
+     * Completes the oldest pending call of {@link EnsembleConsensus#renewLeases} or {@link EnsembleConsensus#confirmLeases}.
+     *
+     * @param refused the ids of the sessions that were not renewed
+     */
+    default void leasesRenewed(List<Long> refused) {}
+
+    /**
      * The members this server goes by: once before the first role, and whenever they are others. The data of {@code /zookeeper/config},
      * which every server keeps for itself: {@code mzxid} is the version, the version of the data -1. When the change was a transaction of
      * this history, {@link #log} of it came first, and applying it has the same effect: clients see the members from there.

@@ -45,4 +45,15 @@ public interface SnapshotStore {
      *     damaged one day
      */
     long retain(int count);
+
+    /**
+     * Durably deletes every snapshot that is newer than a zxid. A member of an ensemble calls this to discard a history that holds only sessions.
+     * No snapshot is being written meanwhile. After a crash, each snapshot is either complete or gone.
+     *
+     * @return false if this store cannot delete snapshots and has changed nothing; the default implementation deletes none
+     * @throws StorageException if a snapshot cannot be deleted
+     */
+    default boolean deleteAfter(long zxid) {
+        return zxids().stream().allMatch(existing -> existing <= zxid);
+    }
 }

@@ -14,6 +14,7 @@ import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
@@ -137,6 +138,21 @@ final class ZabConsensus implements EnsembleConsensus {
     @Override
     public void touched(long sessionId, int timeoutMillis) {
         member.touched(sessionId, timeoutMillis);
+    }
+
+    @Override
+    public void renewLeases(List<TouchedSession> sessions) {
+        member.renewLeases(sessions);
+    }
+
+    @Override
+    public void confirmLeasesFor(long learner, List<Long> refused) {
+        member.confirmLeasesFor(learner, refused);
+    }
+
+    @Override
+    public void confirmLeases(List<Long> refused) {
+        member.confirmLeases(refused);
     }
 
     @Override

@@ -67,6 +67,12 @@ final class MemorySnapshots implements SnapshotStore {
     }
 
     @Override
+    public synchronized boolean deleteAfter(long zxid) {
+        snapshots.tailMap(zxid, false).clear();
+        return true;
+    }
+
+    @Override
     public synchronized long retain(int count) {
         Check.state(count >= 1, "at least one snapshot stays");
         while (snapshots.size() > count) {

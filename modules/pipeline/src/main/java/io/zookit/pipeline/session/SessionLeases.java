@@ -1,0 +1,183 @@
+package io.zookit.pipeline.session;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.zookit.model.OpCode;
+import io.zookit.operation.Request;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.HeldRequests;
+import io.zookit.pipeline.request.HoldStep;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.session.Session;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.EnsembleConsensus;
+import io.zookit.spi.consensus.TouchedSession;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Lets a member of an ensemble respond to a client only while the client's session cannot be about to expire. Clients take a response as proof that
+ * their session will live for another two thirds of its timeout T, and lock holders rely on that.
+ *
+ * <p>A <em>renewal</em> for activity at time S restarts the session's timeout at the leader, and completes when a quorum has confirmed that leader.
+ * The session then cannot expire before S + T: this leader counts from S or later, and every later leader starts after S and grants the full
+ * timeout. Opening and moving a session prove the same, because they are transactions. A request received before S + T/3 can therefore be
+ * processed at once. A later one waits in {@link HoldStep} for the next renewal. A member that is cut off, or a leader that has been replaced,
+ * completes no renewal and stops responding.
+ *
+ * <p>Renewals are sent in batches while a client is active, so its requests do not wait. Only the first request after a silence does, which is
+ * usually a ping. Runs on the owner of the state.
+ */
+public final class SessionLeases {
+    /** A lease lasts 5/16 of the session timeout: one third, less a margin for clocks that run at different rates. */
+    private static final int LEASE_SIXTEENTHS = 5;
+
+    /** Activity is reported within 1/16 of the session timeout, and within this time. */
+    private static final int BATCH_INTERVAL_MILLIS_MAX = 250;
+
+    /** Keeps a renewal request far below the size limit of quorum packets. */
+    private static final int BATCH_SESSIONS_MAX = 4_096;
+
+    private final ServerRole role;
+    private final ServerClock clock;
+    private final EnsembleConsensus consensus;
+    private final HoldStep hold;
+
+    private final ArrayDeque<ClientConnection> queued = new ArrayDeque<>();
+    private final ArrayDeque<List<Renewal>> inFlight = new ArrayDeque<>();
+    private long lastBatchMillis;
+    private long dueMillis = Long.MAX_VALUE;
+
+    /** Whether a request other than a ping waits for a renewal that has not been sent. */
+    private boolean urgent;
+
+    /** The leader restarts the session's timeout no earlier than {@code startNanos}. */
+    private record Renewal(ClientConnection connection, Session<ClientConnection> session, long startNanos) {}
+
+    public SessionLeases(ServerContext server, EnsembleConsensus consensus, HoldStep hold) {
+        this.role = server.role();
+        this.clock = server.clock();
+        this.consensus = consensus;
+        this.hold = hold;
+        this.lastBatchMillis = clock.monotonicMillis() - BATCH_INTERVAL_MILLIS_MAX;
+    }
+
+    /**
+     * Starts the lease of a connection whose session has been opened or moved by a transaction. The lease counts from the connect request, which
+     * was processed before that transaction was proposed.
+     */
+    void start(ClientConnection connection, Session<ClientConnection> session) {
+        if (role.fencesSessions() && !session.isLocal()) {
+            extend(connection, session, connection.activeNanos());
+        }
+    }
+
+    private void extend(ClientConnection connection, Session<ClientConnection> session, long startNanos) {
+        connection.leaseEndNanos(startNanos + MILLISECONDS.toNanos(session.timeoutMillis()) * LEASE_SIXTEENTHS / 16);
+        hold.leaseExtended(connection);
+    }
+
+    /** Ends the lease of a connection, so that it gets no response to further requests until a renewal succeeds. */
+    void revoke(ClientConnection connection) {
+        connection.leaseEndNanos(Long.MIN_VALUE);
+    }
+
+    /**
+     * Queues a connection for the next renewal.
+     *
+     * @param nowNanos not before the connection's latest request was received. A leader has restarted the session's timeout at this time
+     */
+    void active(ClientConnection connection, Session<ClientConnection> session, long nowNanos) {
+        connection.activeNanos(nowNanos);
+        queue(connection, session);
+        HeldRequests held = connection.held();
+        Request newest = held == null ? null : held.last();
+        urgent |= newest != null && newest.code() != OpCode.PING && !connection.hasLeaseAt(newest.receivedNanos());
+    }
+
+    private void queue(ClientConnection connection, Session<ClientConnection> session) {
+        if (!connection.awaitsRenewal()) {
+            connection.awaitsRenewal(true);
+            queued.add(connection);
+            int intervalMillis = Math.min(session.timeoutMillis() / 16, BATCH_INTERVAL_MILLIS_MAX);
+            dueMillis = Math.min(dueMillis, lastBatchMillis + intervalMillis);
+        }
+    }
+
+    /** Sends the renewals that are due. */
+    public void work(long nowMillis) {
+        if (nowMillis < nextDeadlineMillis()) {
+            return;
+        }
+        while (!queued.isEmpty()) {
+            sendBatch();
+        }
+        lastBatchMillis = nowMillis;
+        dueMillis = Long.MAX_VALUE;
+        urgent = false;
+    }
+
+    private void sendBatch() {
+        List<Renewal> batch = new ArrayList<>();
+        while (!queued.isEmpty() && batch.size() < BATCH_SESSIONS_MAX) {
+            ClientConnection next = queued.remove();
+            next.awaitsRenewal(false);
+            Session<ClientConnection> session = next.session();
+            // A connection that has closed since is reported too: its last request restarts the timeout.
+            if (session != null && next.isLatest()) {
+                batch.add(new Renewal(next, session, next.activeNanos()));
+            }
+        }
+        if (batch.isEmpty()) {
+            return;
+        }
+        inFlight.add(batch);
+        if (role.leads()) {
+            // The timeouts were restarted when the requests arrived.
+            consensus.confirmLeases(List.of());
+        } else {
+            List<TouchedSession> sessions = new ArrayList<>(batch.size());
+            for (Renewal renewal : batch) {
+                sessions.add(new TouchedSession(
+                        renewal.session().id(), renewal.session().timeoutMillis()));
+            }
+            consensus.renewLeases(sessions);
+        }
+    }
+
+    /** Completes the oldest batch. A refused session is closing, or is an upgraded local session that the leader has not seen yet. */
+    public void renewed(List<Long> refused) {
+        Set<Long> refusedIds = new HashSet<>(refused);
+        for (Renewal renewal : Objects.requireNonNullElse(inFlight.poll(), List.<Renewal>of())) {
+            ClientConnection connection = renewal.connection();
+            Session<ClientConnection> session = renewal.session();
+            if (session.isClosing() || session.connection() != connection) {
+                continue;
+            }
+            if (refusedIds.contains(session.id())) {
+                queue(connection, session);
+            } else {
+                extend(connection, session, renewal.startNanos());
+            }
+        }
+    }
+
+    /** Returns when {@link #work} is needed next, in milliseconds of the monotonic clock. */
+    public long nextDeadlineMillis() {
+        return urgent && inFlight.isEmpty() ? lastBatchMillis : dueMillis;
+    }
+
+    /** Drops the renewals of a role that has ended. The leases remain valid, because the next leader grants every session its full timeout. */
+    void end() {
+        queued.forEach(connection -> connection.awaitsRenewal(false));
+        queued.clear();
+        inFlight.clear();
+        dueMillis = Long.MAX_VALUE;
+        urgent = false;
+    }
+}

@@ -1,0 +1,54 @@
+package io.zookit.zab;
+
+import io.zookit.model.Zxid;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+
+/**
+ * The one exception to the {@link CommitFloor}: a member discards a history without client writes when it conflicts with another history. Empty
+ * members that start first can elect a leader and open sessions; that must not lock out the member that has the data.
+ *
+ * <p>No write is lost. The member has logged none, so it has acknowledged none, and every quorum that has committed a write still holds it. The
+ * member keeps its epochs and is then treated like any other that has lost its data. Its sessions expire.
+ */
+final class EmptyHistoryRule {
+    private final Core core;
+    private final boolean enabled;
+
+    /**
+     * @param enabled false if the operator decides whether a member without data may vote
+     */
+    EmptyHistoryRule(Core core, boolean enabled) {
+        this.core = core;
+        this.enabled = enabled;
+    }
+
+    /** Returns whether this server has a history that it may discard. An acknowledged reconfiguration that is still undecided prevents that. */
+    boolean mayDiscard() {
+        Membership proposed = core.proposedMembership();
+        return enabled
+                && core.log.lastZxid() != 0
+                && core.log.firstWriteZxid() == FirstWrite.NO_ZXID
+                && !core.log.isBusy()
+                && (proposed == null || Zxid.counter(proposed.version()) == 0);
+    }
+
+    /** Returns whether a vote shows a different history that takes precedence over this server's. */
+    boolean yieldsTo(long serverId, ElectionNotification vote) {
+        if (!mayDiscard() || !core.election.hasCommitted(serverId)) {
+            return false;
+        }
+        FirstWrite theirs = FirstWrite.in(vote.config());
+        if (core.election.isStranger(serverId)) {
+            // Of two histories without writes, the one with a running ensemble stays.
+            return theirs.exists() || (vote.state() == PeerState.LEADING && core.role() instanceof Looking);
+        }
+        if (core.floor.origin() != HistoryOrigin.UNKNOWN && core.floor.origin() == core.election.originOf(serverId)) {
+            return false;
+        }
+        // An origin is unknown. If the histories were the same, this one would contain every write that was committed
+        // before its end.
+        return theirs.committed()
+                && (theirs.zxid() <= core.log.lastZxid() || Zxid.epoch(theirs.zxid()) < core.epochs.current());
+    }
+}
