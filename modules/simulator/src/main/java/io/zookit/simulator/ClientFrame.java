@@ -28,12 +28,7 @@ sealed interface ClientFrame {
             long zxid,
             ErrorCode error,
             @Nullable String value,
-            @Nullable Stat stat) implements ClientFrame {
-        /** The same of another transaction. */
-        Reply of(long ownZxid) {
-            return new Reply(xid, ownZxid, error, value, stat);
-        }
-    }
+            @Nullable Stat stat) implements ClientFrame {}
 
     /** Server: a watch has fired. */
     record Event(String path) implements ClientFrame {}

@@ -1,28 +1,39 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.SimulationOptions.Fault;
+import io.zookit.simulator.check.ReferenceTree;
 import io.zookit.simulator.world.Chance;
+import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.CrashMode;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.Znode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The last thing that may happen to a cluster: all servers are down, more than half of the voters have lost their data, and these start
  * first. They find each other and nothing else. The others come later, and have everything: nothing may be lost then, and before long all
  * have it again (I24, L8).
+ *
+ * <p>In some runs clients open sessions at the empty servers meanwhile. That starts a second history, which must give way to the one with data.
  */
 final class MajorityLoss {
     private static final int PERCENT = 25;
+    private static final int SESSIONS_PERCENT = 35;
     private static final long FIRST_MICROS_MAX = 200_000;
     private static final long LATER_MICROS_MAX = 5_000_000;
     private static final long RESTART_MICROS_MAX = 3_000_000;
+    private static final long SESSION_MICROS_MAX = 800_000;
+    private static final int SESSION_TIMEOUT_MILLIS = 1_000;
 
     /** When all have been started, and those that were deaf hear again. */
     static final long OVER_MICROS = LATER_MICROS_MAX + 2_000_000;
 
     private final World world;
     private final Chance chance;
+    private boolean opensSessions;
 
     MajorityLoss(World world) {
         this.world = world;
@@ -45,7 +56,17 @@ final class MajorityLoss {
                 server.wipe();
             }
         }
-        boolean deaf = chance.coin();
+        opensSessions = chance.percent(SESSIONS_PERCENT)
+                && world.checkers.reference().persistentZnodes().size() > 1;
+        if (opensSessions) {
+            world.checkers.suspend();
+            long endMicros = world.agenda.nowMicros() + LATER_MICROS_MAX;
+            world.again(
+                    () -> chance.between(1, SESSION_MICROS_MAX),
+                    () -> world.agenda.nowMicros() > endMicros,
+                    this::openSession);
+        }
+        boolean deaf = !opensSessions && chance.coin();
         for (SimulatedServer server : world.servers) {
             boolean lost = losers.contains(server);
             server.deaf(lost && deaf);
@@ -55,6 +76,37 @@ final class MajorityLoss {
             }
         }
         world.agenda.in(OVER_MICROS, () -> world.servers.forEach(server -> server.deaf(false)));
+    }
+
+    private void openSession() {
+        SimulatedServer server = chance.of(world.servers);
+        ServerProcess process = server.process();
+        if (process != null) {
+            Connection<ClientFrame> connection = world.network.connect(world.options.servers(), server.machine());
+            process.enter(() -> process.replica().accept(0, connection));
+            connection.send(true, new ClientFrame.Connect(0, 0, SESSION_TIMEOUT_MILLIS));
+        }
+    }
+
+    /** Returns whether a second history may exist, so that zxids cannot show whether the data is back. */
+    boolean opensSessions() {
+        return opensSessions;
+    }
+
+    /** Returns whether every server holds the persistent znodes that existed before the loss. */
+    boolean allHaveTheData() {
+        Map<String, ReferenceTree.Znode> expected = world.checkers.reference().persistentZnodes();
+        return world.servers.stream()
+                .map(SimulatedServer::process)
+                .allMatch(process -> process != null && holds(process, expected));
+    }
+
+    private static boolean holds(ServerProcess process, Map<String, ReferenceTree.Znode> expected) {
+        DataTree tree = process.replica().state().tree();
+        return expected.entrySet().stream().allMatch(entry -> {
+            Znode found = tree.find(entry.getKey());
+            return found != null && found.stat().mzxid() == entry.getValue().mzxid();
+        });
     }
 
     /** More than half of the voters, never all, and perhaps those without a vote. */

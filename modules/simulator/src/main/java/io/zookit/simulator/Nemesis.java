@@ -15,6 +15,8 @@ final class Nemesis {
     private static final long STALL_MICROS_MAX = 6_000_000;
     private static final long JUMP_MILLIS_MAX = 100_000;
     private static final int SLOWER_MAX = 40;
+    private static final long STRANDED_MICROS_MAX = 500_000;
+    private static final long STRANDED_INTERVAL_MICROS_MAX = 1_200_000;
     private static final long BEHIND_MICROS_MAX = 900_000;
     private static final long LOSS_MICROS_MIN = 100_000;
     private static final long LOSS_MICROS_MAX = 2_000_000;
@@ -35,6 +37,7 @@ final class Nemesis {
         faults = new ArrayList<>(world.options.faults());
         // What has dice and a pace of its own leaves the others as they were.
         faults.remove(Fault.RECONFIG);
+        faults.remove(Fault.STRANDED_REQUESTS);
         loses = faults.remove(Fault.WIPE) && world.options.voters() >= 3;
     }
 
@@ -42,6 +45,12 @@ final class Nemesis {
         if (!faults.isEmpty()) {
             long mean = world.options.faultMillis() * 1_000L;
             world.again(() -> chance.between(1, 2 * mean), () -> stopped, () -> strike(chance.of(faults)));
+        }
+        if (world.options.faults().contains(Fault.STRANDED_REQUESTS)) {
+            world.again(
+                    () -> chance.between(1, STRANDED_INTERVAL_MICROS_MAX),
+                    () -> stopped,
+                    () -> strandRequests(chance.of(clients)));
         }
         if (loses) {
             world.again(
@@ -70,7 +79,8 @@ final class Nemesis {
             case CLIENT_CUT -> chance.of(clients).hangUp();
             case DISK_STALL -> stall(victim);
             case OLD_LEADER -> cutOffLeader();
-            case WIPE, RECONFIG -> throw new IllegalStateException(fault + " has a pace of its own");
+
+            case WIPE, RECONFIG, STRANDED_REQUESTS -> throw new IllegalStateException(fault + " has a pace of its own");
         }
     }
 
@@ -171,6 +181,36 @@ final class Nemesis {
                 world.network.block(leader.machine(), other.machine());
             }
         }
+    }
+
+    /**
+     * Blocks one direction on the path of a client's requests: to its server, from its server, or from there to the leader. The client then abandons
+     * the connection. The block ends before the members time out, often just after the leader has died.
+     */
+    private void strandRequests(SimulatedClient client) {
+        SimulatedServer leader = world.servers.stream()
+                .filter(SimulatedServer::leads)
+                .findFirst()
+                .orElse(null);
+        if (leader == null || client.server() == 0) {
+            return;
+        }
+        int server = world.server(client.server()).machine();
+        int hop = chance.below(4);
+        int from = hop == 0 ? client.machine() : server;
+        int to = hop == 0 ? server : hop == 1 || server == leader.machine() ? client.machine() : leader.machine();
+        world.network.block(from, to);
+        world.trace(client.server(), "fault " + Fault.STRANDED_REQUESTS, 0, 0);
+        client.writePrivateZnode();
+        long abandonMicros = chance.between(1_000, STRANDED_MICROS_MAX / 4);
+        world.agenda.in(abandonMicros, client::abandon);
+        boolean leaderDies = chance.percent(60);
+        world.agenda.in(chance.between(abandonMicros, STRANDED_MICROS_MAX), () -> {
+            if (leaderDies && !world.healed) {
+                crash(leader, CrashMode.KEEPS_ALL);
+            }
+            world.network.unblock(from, to);
+        });
     }
 
     /** Some servers, with the clients that happen to be there, on one side; the others on the other. */

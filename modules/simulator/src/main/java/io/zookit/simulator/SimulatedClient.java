@@ -19,12 +19,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client: one session after the other, on one server after the other, with several operations on their way. It holds every answer
- * against what it has seen before (I15) and against the committed history (I11, I17).
+ * A client that runs one session after another, changes servers, pipelines mixed requests and sometimes abandons a connection without closing it. It
+ * checks every response against the ordering contract ({@link SessionOrderChecker}), its lease (I29) and the committed history (I11, I17).
  */
 final class SimulatedClient {
     private static final int PIPELINED_MAX = 6;
     private static final long THINK_MICROS_MAX = 60_000;
+    private static final long IDLE_MICROS_MAX = 3_000_000;
 
     private final World world;
     private final int number;
@@ -35,12 +36,24 @@ final class SimulatedClient {
     private final ClientWatches watches = new ClientWatches();
     private final Deque<Asked> asked = new ArrayDeque<>();
     private final int timeoutMillis;
+    private final SessionOrderChecker order;
+
+    /** Whether it numbers its requests from 1 on each connection, as kazoo does. */
+    private final boolean restartsXids;
+
+    /** Whether it is idle most of the time. */
+    private final boolean holdsLocks;
+
     private @Nullable Line line;
     private long sessionId;
     private long lastZxid;
-    private long lastWriteZxid;
+
     private int lastXid;
     private long silentUntilMicros;
+
+    /** Until then it only pings, like the holder of a lock. */
+    private long idleUntilMicros;
+
     private long lastServer;
     private boolean retired;
     private boolean gone;
@@ -52,7 +65,7 @@ final class SimulatedClient {
      * @param floor the newest zxid that any client had been told by then
      * @param latest whether it is a read that has to see the latest state
      */
-    private record Asked(int xid, ClientOperation operation, long begin, long floor, boolean latest) {}
+    private record Asked(int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
 
     SimulatedClient(World world, int number, ClientLedger ledger) {
         this.world = world;
@@ -64,6 +77,9 @@ final class SimulatedClient {
         boolean readsOnly = number == 1 && world.options.faults().contains(Fault.OLD_LEADER);
         workload = new Workload(number, readsOnly, world.chance.named("workload " + number));
         timeoutMillis = (int) chance.between(500, 2_000);
+        order = new SessionOrderChecker(number, workload.privatePath());
+        restartsXids = chance.percent(30);
+        holdsLocks = chance.percent(25);
     }
 
     /** One connection. */
@@ -71,7 +87,9 @@ final class SimulatedClient {
         private final Connection<ClientFrame> connection;
         private final long server;
         private boolean connected;
-        private long heardMicros = world.agenda.nowMicros();
+        private final long openedMicros = world.agenda.nowMicros();
+        private final Deque<Long> pingMicros = new ArrayDeque<>();
+        private long heardMicros = openedMicros;
 
         private Line(Connection<ClientFrame> connection, long server) {
             this.connection = connection;
@@ -118,7 +136,9 @@ final class SimulatedClient {
         if (gone) {
             return;
         }
-        long pause = chance.duration(100, retired ? 20_000 : 5_000, THINK_MICROS_MAX);
+        long pause = world.agenda.nowMicros() < idleUntilMicros
+                ? chance.between(1, timeoutMillis * 1_000L / 3)
+                : chance.duration(100, retired ? 20_000 : 5_000, THINK_MICROS_MAX);
         world.agenda.in(pause, this::act);
         Line current = line;
         long now = world.agenda.nowMicros();
@@ -128,7 +148,7 @@ final class SimulatedClient {
         if (current == null) {
             dial();
         } else if (now - current.heardMicros > timeoutMillis * 700L) {
-            hangUp();
+            giveUp();
         } else if (current.connected) {
             act(current);
         }
@@ -136,21 +156,28 @@ final class SimulatedClient {
 
     private void act(Line current) {
         int dice = chance.below(1_000);
-        if (retired) {
-            current.connection.send(true, new ClientFrame.Ping());
+        if (retired || world.agenda.nowMicros() < idleUntilMicros) {
+            ping(current);
         } else if (dice < 4) {
             silentUntilMicros = world.agenda.nowMicros() + timeoutMillis * 1_000L * chance.between(1, 4) / 2;
         } else if (dice < 12) {
-            hangUp();
+            giveUp();
         } else if (dice < 16) {
             ask(current, new ClientOperation.CloseSession());
+        } else if (dice < (holdsLocks ? 56 : 18)) {
+            idleUntilMicros = world.agenda.nowMicros() + chance.between(1, IDLE_MICROS_MAX);
         } else if (dice < 60) {
-            current.connection.send(true, new ClientFrame.Ping());
+            ping(current);
         } else {
             for (int i = chance.below(3); i >= 0 && asked.size() < PIPELINED_MAX; i--) {
                 ask(current, workload.next());
             }
         }
+    }
+
+    private void ping(Line current) {
+        current.pingMicros.addLast(world.agenda.nowMicros());
+        current.connection.send(true, new ClientFrame.Ping());
     }
 
     private void ask(Line current, ClientOperation operation) {
@@ -162,6 +189,7 @@ final class SimulatedClient {
         Asked next = new Asked(
                 ++lastXid,
                 operation,
+                now,
                 latest && before != null ? before.begin() : now,
                 latest && before != null ? before.floor() : ledger.floor(),
                 latest);
@@ -197,9 +225,46 @@ final class SimulatedClient {
         }
     }
 
+    private void giveUp() {
+        if (chance.coin()) {
+            hangUp();
+        } else {
+            abandon();
+        }
+    }
+
+    /** Stops using the connection without the server noticing. */
+    void abandon() {
+        Line current = line;
+        if (current != null) {
+            world.trace(100 + number, "abandons", current.server, asked.size());
+            current.connection.abandon();
+            lost();
+        }
+    }
+
+    /** Sends a write to its private znode now, if it is connected. */
+    void writePrivateZnode() {
+        Line current = line;
+        if (current != null && current.connected) {
+            ask(current, workload.privateWrite());
+        }
+    }
+
+    /** Returns the server of its established connection, or 0 if it has none. */
+    long server() {
+        Line current = line;
+        return current != null && current.connected ? current.server : 0;
+    }
+
+    int machine() {
+        return machine;
+    }
+
     /** What was on its way has no known outcome. */
     private void lost() {
         line = null;
+        order.disconnected(asked.stream().map(Asked::operation).toList());
         for (Asked lost : asked) {
             Question question = Workload.question(lost.operation());
             if (question != null && lost.operation().isWrite()) {
@@ -214,9 +279,12 @@ final class SimulatedClient {
             connected(current, connected);
         } else if (frame instanceof ClientFrame.Reply reply) {
             answered(reply);
+        } else if (frame instanceof ClientFrame.Ping) {
+            world.checkers.leases().responded(sessionId, current.pingMicros.removeFirst(), timeoutMillis);
         } else if (frame instanceof ClientFrame.Event event) {
             world.trace(100 + number, "event", event.path().hashCode(), 0);
             watches.fired(number, event.path());
+            order.notified(event.path());
         }
     }
 
@@ -237,15 +305,17 @@ final class SimulatedClient {
         }
         sessionId = connected.sessionId();
         current.connected = true;
+        lastXid = restartsXids ? 0 : lastXid;
+        world.checkers.leases().responded(sessionId, current.openedMicros, timeoutMillis);
         current.connection.send(true, watches.bringAlong(lastZxid));
+        if (!retired && chance.coin()) {
+            // Like an application that checks whether its interrupted write took effect.
+            ask(current, workload.privateRead());
+        }
     }
 
-    private void answered(ClientFrame.Reply header) {
+    private void answered(ClientFrame.Reply reply) {
         Asked first = asked.pollFirst();
-        // The header of an answer says how far the server has come: it may have waited for that of a sync before it.
-        boolean isWrite = first != null && first.operation().isWrite();
-        ClientFrame.Reply reply =
-                isWrite ? header.of(world.checkers.history().zxidOf(sessionId, header.xid())) : header;
         world.trace(100 + number, "answer", reply.xid(), reply.zxid());
         if (first == null || first.xid() != reply.xid()) {
             throw new Violation(
@@ -253,15 +323,11 @@ final class SimulatedClient {
                     "client " + number + " hears the answer to " + reply.xid() + " and waits for "
                             + (first == null ? "none" : "that to " + first.xid()));
         }
-        // A write may have been applied, and its answer have waited for that of a sync before it, which shows more.
-        if (reply.zxid() < (isWrite ? lastWriteZxid : lastZxid)) {
-            throw new Violation(
-                    "I15",
-                    "client " + number + " was shown 0x" + Long.toHexString(lastZxid) + " and now 0x"
-                            + Long.toHexString(reply.zxid()));
+        order.responded(first.operation(), reply);
+        lastZxid = reply.zxid();
+        if (reply.error() != ErrorCode.SESSION_EXPIRED) {
+            world.checkers.leases().responded(sessionId, first.sentMicros(), timeoutMillis);
         }
-        lastWriteZxid = isWrite ? reply.zxid() : lastWriteZxid;
-        lastZxid = Math.max(lastZxid, reply.zxid());
         if (reply.zxid() != 0 && !world.checkers.history().contains(reply.zxid())) {
             throw new Violation(
                     "I11",

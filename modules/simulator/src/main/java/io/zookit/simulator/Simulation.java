@@ -186,7 +186,7 @@ public final class Simulation {
         majorityLoss.begin();
         runFor(MajorityLoss.OVER_MICROS);
         long until = world.agenda.nowMicros() + SERVING_MICROS_MAX;
-        while (!allServe() || !isAtRest()) {
+        while (!allServe() || !(majorityLoss.opensSessions() ? majorityLoss.allHaveTheData() : isAtRest())) {
             if (world.agenda.nowMicros() > until) {
                 throw new Violation(
                         "L8",

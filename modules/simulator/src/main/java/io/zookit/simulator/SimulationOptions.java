@@ -71,6 +71,8 @@ public record SimulationOptions(
         DISK_STALL,
         /** A leader is cut off from all other servers, and may hear of it later than they do; its clients still reach it. */
         OLD_LEADER,
+        /** Requests of a client are stuck at a learner or in the network while the client moves on; the leader may die meanwhile. */
+        STRANDED_REQUESTS,
         /** A server dies and loses all its data; never two before the first has everything again. */
         WIPE,
         /** The members change. Not together with losses: a single voter must not lose anything. */
@@ -99,6 +101,9 @@ public record SimulationOptions(
             faults.add(Fault.WIPE);
         } else if (latest.percent(70)) {
             faults.add(Fault.RECONFIG);
+        }
+        if (new Chance(seed).named("stranded requests").percent(50)) {
+            faults.add(Fault.STRANDED_REQUESTS);
         }
         int size = chance.below(10);
         boolean fast = chance.coin();

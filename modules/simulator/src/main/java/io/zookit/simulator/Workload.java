@@ -17,10 +17,12 @@ final class Workload {
     private static final List<String> PAIR = List.of("/m0", "/m1");
     private static final List<String> GUARDED = List.of("/a0", "/a1", "/a2");
     private static final List<String> PARENTS = List.of("/s", "/s2");
+    private static final int PRIVATE_PERCENT = 25;
 
     private final int client;
     private final boolean readsOnly;
     private final Chance chance;
+    private boolean privateCreated;
     private int values;
     private int ephemerals;
 
@@ -41,6 +43,9 @@ final class Workload {
         if (readsOnly) {
             return new ClientOperation.Sync();
         }
+        if (chance.percent(PRIVATE_PERCENT)) {
+            return onPrivateZnode();
+        }
         int dice = chance.below(100);
         if (dice < 14) {
             return new ClientOperation.Create(chance.of(SINGLE), value(), false, false);
@@ -58,6 +63,27 @@ final class Workload {
             return new ClientOperation.Sync();
         }
         return dice < 92 ? read() : guarded();
+    }
+
+    /** Returns the znode that only this client writes; {@link SessionOrderChecker} models it. */
+    String privatePath() {
+        return "/p" + client;
+    }
+
+    private ClientOperation onPrivateZnode() {
+        if (!privateCreated || chance.percent(5)) {
+            privateCreated = true;
+            return new ClientOperation.Create(privatePath(), value(), false, false);
+        }
+        return chance.percent(60) ? privateWrite() : privateRead();
+    }
+
+    ClientOperation privateWrite() {
+        return new ClientOperation.SetData(privatePath(), value(), -1);
+    }
+
+    ClientOperation privateRead() {
+        return new ClientOperation.Read(privatePath(), chance.percent(30));
     }
 
     private ClientOperation read() {

@@ -41,7 +41,8 @@ final class World {
                 Ensemble.membership(options),
                 options.servers(),
                 Ensemble.LOG_IDLE_MILLIS_MAX,
-                ReplicaOptions.UNREAD_BYTES_MAX + SilentReaders.BYTES_MAX);
+                ReplicaOptions.UNREAD_BYTES_MAX + SilentReaders.BYTES_MAX,
+                agenda::nowMicros);
         chance = new Chance(options.seed());
         // A test that plants a mistake in a storage has its classes compiled anew, and loaded by the thread's loader.
         ClassLoader loader = Thread.currentThread().getContextClassLoader();

@@ -7,6 +7,7 @@ import io.zookit.wire.TxnCodec;
 import io.zookit.zab.Membership;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** All rules about servers. The world tells them its facts here, and hears a {@link Violation} when a rule is broken. */
 public final class Checkers {
@@ -14,8 +15,10 @@ public final class Checkers {
     private final ReferenceTree reference = new ReferenceTree();
     private final ChangesChecker changes = new ChangesChecker(reference);
     private final ExpiryChecker expiry = new ExpiryChecker();
+    private final LeaseChecker leases;
     private final MembersInForce members;
     private final List<Checker> all;
+    private boolean suspended;
 
     /**
      * Rules for an ensemble.
@@ -25,13 +28,16 @@ public final class Checkers {
      * @param serversMax how many there will be
      * @param logIdleMillisMax how long a leader's log may stand still
      * @param unreadBytesMax what the clients of a server may leave unread
+     * @param nowMicros the true time
      */
     public Checkers(
             List<? extends ServerView> servers,
             Membership first,
             int serversMax,
             long logIdleMillisMax,
-            long unreadBytesMax) {
+            long unreadBytesMax,
+            LongSupplier nowMicros) {
+        leases = new LeaseChecker(nowMicros);
         members = new MembersInForce(first);
         all = List.of(
                 new LeadershipChecker(),
@@ -53,14 +59,28 @@ public final class Checkers {
                 new ResourceChecker(serversMax),
                 new UnreadChecker(unreadBytesMax),
                 changes,
+                leases,
                 expiry);
     }
 
     /** A fact for all rules. */
     public void tell(Consumer<Checker> fact) {
+        if (suspended) {
+            return;
+        }
         for (Checker checker : all) {
             fact.accept(checker);
         }
+    }
+
+    /** Turns all rules off, because they assume one history and a second one is about to start. {@link #reference} keeps its state. */
+    public void suspend() {
+        suspended = true;
+    }
+
+    /** Returns the checker of session leases. */
+    public LeaseChecker leases() {
+        return leases;
     }
 
     /** What all servers have applied. */
@@ -99,6 +119,9 @@ public final class Checkers {
      * @param digest of its state now
      */
     public void applied(ServerView server, long previousZxid, StoredTxn txn, long digest) {
+        if (suspended) {
+            return;
+        }
         LoggedTxn logged = TxnCodec.read(JuteReader.of(txn.record()));
         boolean isNew = history.add(server, previousZxid, txn, digest);
         if (isNew) {
@@ -117,6 +140,9 @@ public final class Checkers {
      * @param digest of the state
      */
     public void loaded(ServerView server, long zxid, long digest) {
+        if (suspended) {
+            return;
+        }
         history.checkLoaded(server, zxid, digest);
         tell(checker -> checker.loaded(server, zxid));
     }

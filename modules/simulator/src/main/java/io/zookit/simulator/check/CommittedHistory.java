@@ -1,10 +1,7 @@
 package io.zookit.simulator.check;
 
-import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
-import io.zookit.wire.JuteReader;
-import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,9 +16,6 @@ public final class CommittedHistory {
     private final List<StoredTxn> txns = new ArrayList<>();
     private final List<Long> digests = new ArrayList<>();
     private final Map<Long, Integer> indexes = new HashMap<>();
-    private final Map<Request, Long> requests = new HashMap<>();
-
-    private record Request(long sessionId, int cxid) {}
 
     CommittedHistory() {}
 
@@ -39,11 +33,6 @@ public final class CommittedHistory {
     public long digestAt(long zxid) {
         Integer index = indexes.get(zxid);
         return index == null ? 0 : digests.get(index);
-    }
-
-    /** The transaction that a client's request has become, 0 when it has become none. */
-    public long zxidOf(long sessionId, int cxid) {
-        return requests.getOrDefault(new Request(sessionId, cxid), 0L);
     }
 
     /** Whether a transaction belongs to it. */
@@ -69,8 +58,7 @@ public final class CommittedHistory {
             indexes.put(txn.zxid(), txns.size());
             txns.add(txn);
             digests.add(digest);
-            TxnHeader header = TxnCodec.read(JuteReader.of(txn.record())).header();
-            requests.put(new Request(header.sessionId(), header.cxid()), txn.zxid());
+
             return true;
         }
         long expectedPrevious = before(index);

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,18 @@ public final class ReferenceTree {
             }
         }
         return null;
+    }
+
+    /** Returns the persistent znodes of the newest state, by path. */
+    public Map<String, Znode> persistentZnodes() {
+        Map<String, Znode> znodes = new TreeMap<>();
+        for (String path : paths.keySet()) {
+            Znode znode = latest(path);
+            if (znode != null && znode.owner() == 0) {
+                znodes.put(path, znode);
+            }
+        }
+        return znodes;
     }
 
     /** The transaction that first changed a path after another one, 0 when none has. */

@@ -44,6 +44,12 @@ public final class Connection<M> {
         out.end(network.closeDelayMicros());
     }
 
+    /** The dialer stops using the connection, and the close never arrives. What it has sent is still delivered. */
+    public void abandon() {
+        accepted.die();
+        dialed.goSilent();
+    }
+
     /** The machine at an end has lost its power: the other may get what was on its way, and may never hear of the end. */
     private void vanish(boolean dialer, Chance chance) {
         Direction out = dialer ? dialed : accepted;

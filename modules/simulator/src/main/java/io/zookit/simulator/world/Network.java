@@ -76,6 +76,12 @@ public final class Network {
         blocked[from][to] = true;
     }
 
+    /** Lifts the block of one direction. */
+    public void unblock(int from, int to) {
+        blocked[from][to] = false;
+        List.copyOf(connections).forEach(Connection::unblocked);
+    }
+
     /** Makes one direction this many times slower. */
     public void slow(int from, int to, int times) {
         slowness[from][to] = times;

@@ -11,6 +11,18 @@ final class MemberMistakes {
     private static final String ZAB = "zab";
 
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
+            // Sessions.
+            entry(
+                    Mutant.LEASE_WITHOUT_A_QUORUM,
+                    List.of(new Edit(
+                            ZAB,
+                            "SyncRounds",
+                            "new Renewal(link, refused, begun + 1)",
+                            "new Renewal(link, refused, 0)"))),
+            entry(
+                    Mutant.SESSIONS_OUTRANK_DATA,
+                    List.of(new Edit(ZAB, "EmptyHistoryRule", "return enabled", "return false"))),
+
             // What is stored.
             entry(
                     Mutant.EPOCHS_BEFORE_HISTORY,

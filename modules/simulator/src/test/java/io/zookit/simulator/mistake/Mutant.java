@@ -139,6 +139,20 @@ public enum Mutant {
     CLIENT_TAKEN_BACK_IN_TIME,
     /** A write that a former leader has not decided is never asked for again, though its client waits. */
     WRITE_FORGOTTEN_BY_AN_ELECTION,
+    /** A member ignores that a session has moved, keeps the old connection across an election and retries its writes. */
+    OLD_WRITE_RETRIED_AFTER_A_MOVE,
+    /** The leader responds to a client that has moved to it while writes of the old connection are still uncommitted. */
+    MOVE_TO_THE_LEADER_WITHOUT_A_BARRIER,
+    /** The leader accepts writes from a member that the session has left. */
+    WRITE_ACCEPTED_FROM_A_FORMER_OWNER,
+    /** A write is applied while earlier reads of its session still wait behind a sync. */
+    READ_BEHIND_A_SYNC_SEES_A_LATER_WRITE,
+    /** A member responds to its clients whether or not the leader has renewed their sessions. */
+    RESPONSE_WITHOUT_A_LEASE,
+    /** A leader renews leases without checking that it still has a quorum. */
+    LEASE_WITHOUT_A_QUORUM,
+    /** Members keep a history that holds only sessions, and lock out the member with the data. */
+    SESSIONS_OUTRANK_DATA,
     /** A follower expires sessions itself, by what it alone has seen. */
     FOLLOWER_EXPIRES_SESSIONS,
     /** A new leader goes by the times at which it last heard of a session itself. */

@@ -108,6 +108,33 @@ final class ServerMistakes {
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
                     List.of(new Edit(PIPELINE, "RoleStep", "hold.again(connection, undecided);", ""))),
             entry(
+                    Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE,
+                    List.of(new Edit(PIPELINE, "SessionMoves", "if (moved) {", "if (false) {"))),
+            entry(
+                    Mutant.MOVE_TO_THE_LEADER_WITHOUT_A_BARRIER,
+                    List.of(
+                            new Edit(
+                                    PIPELINE,
+                                    "ConnectStep",
+                                    "if (!role.fencesSessions()) {",
+                                    "if (!role.fencesSessions() || role.leads()) {"),
+                            new Edit(
+                                    PIPELINE,
+                                    "ConnectStep",
+                                    "sessions.resume(connection, session);",
+                                    "sessions.attach(connection, session);"))),
+            entry(
+                    Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER,
+                    List.of(new Edit(
+                            PIPELINE, "LeaderStep", "return owner != null && owner != learner;", "return false;"))),
+            entry(
+                    Mutant.READ_BEHIND_A_SYNC_SEES_A_LATER_WRITE,
+                    List.of(new Edit(PIPELINE, "ApplyStage", "answers.answerAhead(write);", ""))),
+            entry(
+                    Mutant.RESPONSE_WITHOUT_A_LEASE,
+                    List.of(new Edit(
+                            PIPELINE, "ClientConnection", "return receivedNanos <= leaseEndNanos;", "return true;"))),
+            entry(
                     Mutant.FOLLOWER_EXPIRES_SESSIONS,
                     List.of(
                             new Edit(
