@@ -15,6 +15,7 @@ final class Nemesis {
     private static final long STALL_MICROS_MAX = 6_000_000;
     private static final long JUMP_MILLIS_MAX = 100_000;
     private static final int SLOWER_MAX = 40;
+    private static final long SETTLE_MICROS_MAX = 100_000;
     private static final long STRANDED_MICROS_MAX = 500_000;
     private static final long STRANDED_INTERVAL_MICROS_MAX = 1_200_000;
     private static final long BEHIND_MICROS_MAX = 900_000;
@@ -78,7 +79,7 @@ final class Nemesis {
             case CLOCK_JUMP -> victim.clock().jump(chance.between(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX));
             case CLIENT_CUT -> chance.of(clients).hangUp();
             case DISK_STALL -> stall(victim);
-            case OLD_LEADER -> cutOffLeader();
+            case OLD_LEADER -> cutOffLeaderSoon();
 
             case WIPE, RECONFIG, STRANDED_REQUESTS -> throw new IllegalStateException(fault + " has a pace of its own");
         }
@@ -157,6 +158,20 @@ final class Nemesis {
         if (process != null) {
             process.disk().stall(chance.duration(1_000, 3_000_000, STALL_MICROS_MAX));
         }
+    }
+
+    /** A pending write would block all later responses, so some of the leader's clients go idle first. */
+    private void cutOffLeaderSoon() {
+        for (SimulatedClient client : clients) {
+            if (client.server() != 0 && world.server(client.server()).leads() && chance.coin()) {
+                client.idleFor(APART_MICROS_MAX);
+            }
+        }
+        world.agenda.in(chance.between(1, SETTLE_MICROS_MAX), () -> {
+            if (!world.healed) {
+                cutOffLeader();
+            }
+        });
     }
 
     /** Nothing reaches it from the others any more; they hear that the connections broke, and then nothing either. */

@@ -165,7 +165,7 @@ final class SimulatedClient {
         } else if (dice < 16) {
             ask(current, new ClientOperation.CloseSession());
         } else if (dice < (holdsLocks ? 56 : 18)) {
-            idleUntilMicros = world.agenda.nowMicros() + chance.between(1, IDLE_MICROS_MAX);
+            idleFor(chance.between(1, IDLE_MICROS_MAX));
         } else if (dice < 60) {
             ping(current);
         } else {
@@ -241,6 +241,11 @@ final class SimulatedClient {
             current.connection.abandon();
             lost();
         }
+    }
+
+    /** Sends only pings for a while. */
+    void idleFor(long micros) {
+        idleUntilMicros = world.agenda.nowMicros() + micros;
     }
 
     /** Sends a write to its private znode now, if it is connected. */
