@@ -14,8 +14,15 @@ final class CompletionParser implements Parser {
         if (words.isEmpty() || words.get(words.size() - 1).end() < cursor) {
             words.add(new LineSyntax.Word("", cursor, cursor, ""));
         }
-        int rawLength = cursor - words.get(words.size() - 1).start();
-        return new Line(line, cursor, words.stream().map(LineSyntax.Word::text).toList(), rawLength);
+        int start = words.get(words.size() - 1).start();
+        // Completion replaces the whole word, including its closing quote if the cursor is before that.
+        int end = LineSyntax.words(line).stream()
+                .filter(word -> word.start() == start && word.problem().isEmpty())
+                .mapToInt(LineSyntax.Word::end)
+                .findFirst()
+                .orElse(cursor);
+        List<String> texts = words.stream().map(LineSyntax.Word::text).toList();
+        return new Line(line, cursor, texts, cursor - start, Math.max(end, cursor) - start);
     }
 
     /** A backslash at the end of a line does not continue it. */
@@ -25,7 +32,7 @@ final class CompletionParser implements Parser {
     }
 
     /** The words up to the cursor; the last one is being completed. */
-    private record Line(String line, int cursor, List<String> words, int rawWordLength)
+    private record Line(String line, int cursor, List<String> words, int rawWordCursor, int rawWordLength)
             implements CompletingParsedLine {
         @Override
         public String word() {
@@ -40,11 +47,6 @@ final class CompletionParser implements Parser {
         @Override
         public int wordCursor() {
             return word().length();
-        }
-
-        @Override
-        public int rawWordCursor() {
-            return rawWordLength;
         }
 
         /** Leaves the quote of a common prefix closed too; further completion reads what is typed after it as part of the word. */

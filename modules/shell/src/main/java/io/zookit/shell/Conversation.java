@@ -6,6 +6,8 @@ import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.LineReaderImpl;
+import org.jline.terminal.Size;
+import org.jline.terminal.Sized;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.Terminal.SignalHandler;
@@ -17,6 +19,9 @@ import org.jline.utils.AttributedStyle;
 final class Conversation {
     /** They hold passwords. */
     private static final String NEVER_KEPT = "*addauth*";
+
+    private static final int DEFAULT_COLUMNS = 80;
+    private static final int DEFAULT_ROWS = 24;
 
     private final Shell shell;
     private final Terminal terminal;
@@ -42,6 +47,11 @@ final class Conversation {
     static int hold(Shell shell) throws IOException {
         try (Terminal terminal =
                 TerminalBuilder.builder().system(true).dumb(true).build()) {
+            // A pseudo-terminal may have no size, as in some containers. JLine would then hide the prompt and the line.
+            if (terminal.getColumns() == 0 && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+                Sized fallback = Size.of(DEFAULT_COLUMNS, DEFAULT_ROWS);
+                terminal.setSize(fallback);
+            }
             return hold(shell, terminal);
         }
     }

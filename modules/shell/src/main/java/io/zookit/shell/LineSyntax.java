@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>As in Apache ZooKeeper's command line, quotes are special only at the start of a word and backslashes are literal, so {@code {"a":1}} and
  * {@code "C:\dir\"} need no escaping. There are two additions. In a double-quoted word that contains {@code \"}, that sequence and {@code \\} are
- * escapes. And a quoted path may continue after its closing quote with a slash, which is what typing on after a completion produces.
+ * escapes. And a quoted path may continue after its closing quote, which is what typing on after a completion produces.
  */
 final class LineSyntax {
     /**
@@ -89,7 +89,8 @@ final class LineSyntax {
     private static Word closed(String line, int start, int close, String text) {
         int end = wordEnd(line, close);
         String rest = line.substring(close + 1, end);
-        boolean valid = rest.isEmpty() || (rest.startsWith("/") && rest.chars().noneMatch(LineSyntax::isQuote));
+        boolean path = text.startsWith("/") || rest.startsWith("/");
+        boolean valid = rest.isEmpty() || (path && rest.chars().noneMatch(LineSyntax::isQuote));
         return new Word(text + rest, start, end, valid ? "" : "Text after the closing quote");
     }
 

@@ -27,7 +27,8 @@ class LineSyntaxTest {
     }
 
     @Test
-    void quotedPathContinuesAfterASlash() {
+    void quotedPathContinuesAfterItsQuote() {
+        assertEquals(List.of("/a b", "a b/c"), Arguments.split("\"/a \"b \"a b\"/c"));
         assertEquals(List.of("/a b/c"), Arguments.split("\"/a b\"/c"));
     }
 
@@ -59,6 +60,15 @@ class LineSyntaxTest {
             assertEquals(typed.length(), parsed.rawWordLength());
             assertEquals("\"/a b/cd\"", parsed.escape("/a b/cd", false).toString());
         }
+    }
+
+    @Test
+    void completionInsideQuotesReplacesTheClosingQuote() {
+        CompletingParsedLine parsed =
+                (CompletingParsedLine) new CompletionParser().parse("get \"/a b\" -s", 9, ParseContext.COMPLETE);
+        assertEquals("/a b", parsed.word());
+        assertEquals(5, parsed.rawWordCursor());
+        assertEquals(6, parsed.rawWordLength());
     }
 
     @Test
