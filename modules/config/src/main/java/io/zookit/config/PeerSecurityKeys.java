@@ -31,7 +31,7 @@ final class PeerSecurityKeys {
             tls("trustStore.password", TEXT, "", "Its password."),
             tls("trustStore.passwordPath", PATH, "", "The file with its password."),
             tls("trustStore.type", TEXT, "", "Its form, as that of the key."),
-            tls("protocol", TEXT, "TLSv1.3", "The TLS version."),
+            tls("protocol", TEXT, "TLSv1.3,TLSv1.2", "The TLS versions, separated by commas."),
             tls("enabledProtocols", TEXT, "", "The TLS versions that are accepted; by default ssl.quorum.protocol."),
             tls("ciphersuites", TEXT, "", "The cipher suites that are accepted."),
             tls("context.supplier.class", CLASS, "", "A class that makes the TLS context in the place of files."),

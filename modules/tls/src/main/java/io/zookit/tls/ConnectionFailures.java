@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,8 @@ public final class ConnectionFailures {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionFailures.class);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int REASONS_MAX = 8;
+    private static final int REASON_CHARS_MAX = 2000;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private final LongSupplier clockNanos;
     private final Set<String> told = new HashSet<>();
@@ -62,7 +65,14 @@ public final class ConnectionFailures {
         return tellOf("No connection is taken at " + port, reason);
     }
 
-    private synchronized boolean tellOf(String what, String reason) {
+    /** Makes text from a peer, such as a name in its certificate, safe for the log: one line of limited length. */
+    static String oneLine(String text) {
+        String kept = text.length() > REASON_CHARS_MAX ? text.substring(0, REASON_CHARS_MAX) + "..." : text;
+        return UNPRINTABLE.matcher(kept).replaceAll("?");
+    }
+
+    private synchronized boolean tellOf(String what, String text) {
+        String reason = oneLine(text);
         long now = clockNanos.getAsLong();
         if (now - firstNanos >= PAUSE_NANOS) {
             told.clear();

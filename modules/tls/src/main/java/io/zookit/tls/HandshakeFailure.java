@@ -49,6 +49,10 @@ public final class HandshakeFailure {
     }
 
     private static String reason(Throwable failure, String other, String own, String prefix) {
+        return ConnectionFailures.oneLine(diagnose(failure, other, own, prefix));
+    }
+
+    private static String diagnose(Throwable failure, String other, String own, String prefix) {
         List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = failure; cause != null && causes.size() < DEPTH_MAX; cause = cause.getCause()) {
             causes.add(cause);
@@ -101,11 +105,17 @@ public final class HandshakeFailure {
             return "the server wants a certificate of an authority that it knows; see " + prefix
                     + "keyStore.location, and the log there";
         }
+        if (all.contains("alert: protocol_version")) {
+            return other + " accepts none of the TLS versions that " + own + " offers; enable a common version with "
+                    + prefix + "enabledProtocols on either side";
+        }
+        if (Stream.of("protocol version", "client requested protocol", "no appropriate protocol")
+                .anyMatch(all::contains)) {
+            return other + " offers no TLS version that is enabled here; to accept TLS 1.2, set " + prefix
+                    + "enabledProtocols=TLSv1.3,TLSv1.2";
+        }
         if (all.contains("received fatal alert")) {
             return other + " has refused " + own + "'s certificate or its terms; see the log there";
-        }
-        if (all.contains("protocol version")) {
-            return other + " has no version of TLS that is accepted here; see " + prefix + "enabledProtocols";
         }
         if (all.contains("no cipher suites in common")) {
             return other + " has no cipher suite that is accepted here; see " + prefix + "ciphersuites";

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -41,6 +44,8 @@ public final class PeerTls {
     private static final String REVERSE = "ssl.allowReverseDnsLookup";
     private static final Set<String> OWN = Set.of(NAMES, CLIENT_NAMES);
 
+    private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
+
     private final ServerTls files;
     private final TlsRules rules;
     private final boolean checksDialed;
@@ -60,6 +65,8 @@ public final class PeerTls {
     /** The settings a plugin declares to have TLS between servers. Their names begin with {@code ssl.}. */
     public static List<Setting> settings() {
         List<Setting> all = new ArrayList<>(ServerTls.settings(PREFIX));
+        Setting protocol = TlsRules.protocolBetweenServers(PREFIX);
+        all.replaceAll(setting -> setting.name().equals(protocol.name()) ? protocol : setting);
         all.removeIf(setting -> OWN.contains(setting.name()));
         all.add(setting(
                 NAMES, "true", "Whether another server's certificate has to be for the host of its server line."));
@@ -85,7 +92,7 @@ public final class PeerTls {
      * @throws io.zookit.spi.SettingException when they cannot be used; the message names the file and what is wrong with it
      */
     public static PeerTls open(Settings settings, ServerClock clock) {
-        return open(settings, clock, InetAddress::getHostName);
+        return open(settings, clock, InetAddress::getCanonicalHostName);
     }
 
     /**
@@ -107,14 +114,63 @@ public final class PeerTls {
         files.tellOfEnd();
     }
 
-    /** Whether others will find this server's certificate to be for one of these hosts. */
+    /** Returns whether one of this server's certificates names one of the hosts. True if a class supplies the context. */
     public boolean isFor(Collection<String> hosts) {
-        try {
-            Optional<X509Certificate> own = files.current().certificate();
-            return own.isEmpty() || CertificateNames.of(own.get()).isForAny(hosts);
-        } catch (CertificateParsingException unreadable) {
-            return false;
+        List<CertificateNames> own = ownNames();
+        return own.isEmpty() || own.stream().anyMatch(each -> each.isForAny(hosts));
+    }
+
+    /**
+     * Predicts whether members with the same settings will reject this server's certificate because of its names.
+     *
+     * @param hosts the hosts in this server's own server line
+     * @return the cause and the fixes, or empty if the certificate will be accepted
+     */
+    public Optional<String> nameMismatch(Collection<String> hosts) {
+        // With a wildcard address in its own line, a server does not know the name that the others have for it.
+        List<String> specific = hosts.stream()
+                .filter(host -> !ANY_ADDRESS.matcher(host).matches())
+                .toList();
+        if (!checksDialed || specific.isEmpty() || isFor(specific) || (looksUp && isFor(resolved(specific)))) {
+            return Optional.empty();
         }
+        String found = ownNames().stream().map(CertificateNames::toString).collect(Collectors.joining(", "));
+        return Optional.of(
+                "the certificate in " + PREFIX + "keyStore.location is for " + ConnectionFailures.oneLine(found)
+                        + ", but this server's line names " + String.join(", ", specific)
+                        + ", so the other members will reject it. Use a name from the certificate in the server lines, or issue"
+                        + " a certificate for " + String.join(", ", specific) + "."
+                        + (looksUp
+                                ? ""
+                                : " If the certificate has the host's address or its name in reverse DNS, you can instead set "
+                                        + PREFIX + "allowReverseDnsLookup=true on all members."));
+    }
+
+    private List<CertificateNames> ownNames() {
+        List<CertificateNames> own = new ArrayList<>();
+        for (X509Certificate leaf : files.current().leaves()) {
+            try {
+                own.add(CertificateNames.of(leaf));
+            } catch (CertificateParsingException unreadable) {
+                own.add(new CertificateNames(List.of()));
+            }
+        }
+        return own;
+    }
+
+    /** Returns the addresses of the hosts and their names in reverse DNS. */
+    private List<String> resolved(List<String> hosts) {
+        List<String> found = new ArrayList<>();
+        for (String host : hosts) {
+            try {
+                for (InetAddress address : InetAddress.getAllByName(host)) {
+                    found.addAll(lookedUp(address));
+                }
+            } catch (UnknownHostException unresolved) {
+                LOG.debug("Cannot resolve {} to compare it with the certificate", host, unresolved);
+            }
+        }
+        return found;
     }
 
     /**
@@ -186,6 +242,6 @@ public final class PeerTls {
     }
 
     private List<String> lookedUp(InetAddress address) {
-        return looksUp ? List.of(address.getHostAddress(), names.apply(address)) : List.of();
+        return looksUp ? List.of(address.getHostAddress(), address.getHostName(), names.apply(address)) : List.of();
     }
 }

@@ -49,8 +49,8 @@ final class PemText {
             return label.endsWith("CERTIFICATE");
         }
 
-        /** Whether the content is encrypted in the form that Java cannot read. */
-        boolean isEncryptedBefore() {
+        /** Returns whether the block uses the encryption that OpenSSL had before PKCS#8. */
+        boolean hasLegacyEncryption() {
             return text.contains(OLD_ENCRYPTION);
         }
 
@@ -117,6 +117,9 @@ final class PemText {
             if (block.isCertificate()) {
                 certificates.add(
                         (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content())));
+            } else if (block.label().equals("PKCS7")) {
+                factory.generateCertificates(new ByteArrayInputStream(block.content()))
+                        .forEach(each -> certificates.add((X509Certificate) each));
             }
         }
         return certificates;

@@ -29,10 +29,15 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
      * What came out of files.
      *
      * @param certificate the server's own; where there are several, the one that ends first
+     * @param leaves the certificate of each key
      * @param keys what gives engines the server's key
      * @param trust what decides on certificates of others
      */
-    record FromFiles(X509Certificate certificate, List<KeyManager> keys, X509ExtendedTrustManager trust) {}
+    record FromFiles(
+            X509Certificate certificate,
+            List<X509Certificate> leaves,
+            List<KeyManager> keys,
+            X509ExtendedTrustManager trust) {}
 
     /** Sessions that clients may take up again. The runtime's own bound is twenty thousand, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;
@@ -58,7 +63,9 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
             sessions.setSessionTimeout(SESSION_SECONDS);
             X509Certificate first = firstToEnd(own.certificates());
             return new ServerContext(
-                    context, Optional.of(new FromFiles(first, List.of(keyManagers), trust)), text(first));
+                    context,
+                    Optional.of(new FromFiles(first, own.certificates(), List.of(keyManagers), trust)),
+                    text(first));
         } catch (GeneralSecurityException unusable) {
             throw unusable(keys, unusable);
         }
@@ -134,6 +141,11 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
     /** The server's own certificate, where it is known. */
     Optional<X509Certificate> certificate() {
         return files.map(FromFiles::certificate);
+    }
+
+    /** Returns the certificate of each key; empty if a class supplies the context. */
+    List<X509Certificate> leaves() {
+        return files.map(FromFiles::leaves).orElse(List.of());
     }
 
     /** Whether clients can accept the certificate at a time. */

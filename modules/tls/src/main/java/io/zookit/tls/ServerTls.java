@@ -61,7 +61,20 @@ public final class ServerTls {
         Contents now = files.read();
         this.seen = now.digest();
         this.doubted = seen;
-        this.current = now.context(files.revocation());
+        this.current = usable(now.context(files.revocation()), files.keys(), rules);
+    }
+
+    /** Rejects DSA keys, the default of older keytool versions, unless a cipher suite for them is enabled. */
+    private static ServerContext usable(ServerContext context, StoreSettings keys, TlsRules rules)
+            throws StoreException {
+        boolean onlyDsa = context.leaves().stream()
+                .allMatch(leaf -> leaf.getPublicKey().getAlgorithm().equals("DSA"));
+        if (onlyDsa && rules.cipherSuites().stream().noneMatch(suite -> suite.contains("_DSS_"))) {
+            throw keys.wrongLocation(
+                    keys.location()
+                            + " has a DSA key, which no enabled cipher suite can use. Issue a certificate for an RSA or EC key.");
+        }
+        return context;
     }
 
     private ServerTls(ServerContext supplied, TlsRules rules, ServerClock clock) {
@@ -121,7 +134,8 @@ public final class ServerTls {
      */
     public static ServerTls open(Settings settings, ServerClock clock, String prefix) {
         if (!settings.text(SCHEME).orElse("").equals("x509")) {
-            throw settings.invalid(SCHEME, "expected x509. Keys and trust come from files alone");
+            throw settings.invalid(
+                    SCHEME, "expected x509. Authentication classes are not loaded; see docs/writing-an-auth-plugin.md");
         }
         TlsRules rules = TlsRules.read(settings, prefix, supported());
         Optional<ServerContext> supplied = SuppliedContext.read(settings);
@@ -246,7 +260,7 @@ public final class ServerTls {
             Contents now = from.read();
             digest = now.digest();
             if (!Arrays.equals(digest, seen)) {
-                take(now.context(from.revocation()), from.keys());
+                take(usable(now.context(from.revocation()), from.keys(), rules), from.keys());
                 seen = digest;
             }
             doubted = seen;

@@ -55,8 +55,23 @@ record StoreContent(
         if (bytes.length == 0) {
             throw settings.wrongLocation(file + " is empty.");
         }
-        StoreType type = settings.type().orElseGet(() -> StoreType.found(file.toString(), bytes));
+        StoreType detected = StoreType.found(file.toString(), bytes);
+        StoreType type = settings.type().orElse(detected);
+        boolean binaryAsPem = type == StoreType.PEM && detected != StoreType.PEM && !isText(bytes);
+        if (binaryAsPem || (type != StoreType.PEM && detected == StoreType.PEM)) {
+            throw settings.wrongLocation(file + " is " + (binaryAsPem ? "a binary file" : "a PEM file") + ", but "
+                    + settings.key() + ".type is " + type + ". Remove that setting to detect the format.");
+        }
         return new StoreContent(settings, file, bytes, type, Optional.empty(), password(settings));
+    }
+
+    private static boolean isText(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1).indexOf(0) < 0;
+    }
+
+    /** Returns the file that holds the private key. */
+    Path keyFile() {
+        return key.isPresent() ? beside(file) : file;
     }
 
     private static Path beside(Path certificates) {

@@ -1,5 +1,6 @@
 package io.zookit.tls;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,7 @@ enum StoreType {
 
     private static final String BCFKS_ENDING = ".bcfks";
     private static final int JKS_MAGIC = 0xfe;
+    private static final int JCEKS_MAGIC = 0xcececece;
 
     /** Reads the word of a configuration, in any case. */
     static Optional<StoreType> of(String word) {
@@ -26,6 +28,10 @@ enum StoreType {
             }
         }
         return Optional.empty();
+    }
+
+    static boolean isJceks(byte[] content) {
+        return content.length >= Integer.BYTES && ByteBuffer.wrap(content).getInt() == JCEKS_MAGIC;
     }
 
     /** Finds out from the file itself, whose name may end in anything. */

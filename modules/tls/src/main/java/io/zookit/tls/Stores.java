@@ -10,109 +10,173 @@ import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Makes key stores of Java from files in any of the forms, and says what is wrong with a file in the words of its owner. */
+/** Loads key stores and trust stores. An error names the file, the cause and, where one exists, the command that converts the file. */
 final class Stores {
     private static final char[] NO_PASSWORD = {};
 
     private Stores() {}
 
     /**
-     * The server's own key.
+     * The keys that this process presents.
      *
-     * @param store with one key or more, whose password is empty
-     * @param certificates the first of each key
+     * @param store holds at least one key, each with an empty password
+     * @param certificates the leaf certificate of each key
      */
     record OwnKeys(KeyStore store, List<X509Certificate> certificates) {}
 
-    /** The password of keys in memory. */
+    /** Returns the password of the keys in {@link OwnKeys#store}. */
     static char[] noPassword() {
         return NO_PASSWORD.clone();
     }
 
     static OwnKeys keys(StoreContent content) throws StoreException {
-        KeyStore store = content.type() == StoreType.PEM ? pemKeys(content) : binary(content);
-        char[] password = content.type() == StoreType.PEM
-                ? NO_PASSWORD
-                : content.password().toCharArray();
-        List<X509Certificate> certificates = new ArrayList<>();
         KeyStore ready = empty();
+        List<X509Certificate> leaves = new ArrayList<>();
         try {
+            if (content.type() == StoreType.PEM) {
+                PemIdentity identity = PemIdentity.read(content, pemCertificates(content));
+                ready.setKeyEntry(
+                        "key", identity.key(), NO_PASSWORD, identity.chain().toArray(new Certificate[0]));
+                return new OwnKeys(ready, List.of(identity.chain().get(0)));
+            }
+            if (!bareCertificates(content).isEmpty()) {
+                throw content.settings()
+                        .wrongLocation(content.file() + " is a certificate in DER format. Convert it, and append the"
+                                + " private key: openssl x509 -inform DER -in " + content.file()
+                                + " -out converted.pem");
+            }
+            KeyStore store = binary(content);
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias)) {
-                    PrivateKey key = checkedKey(content, store, alias, password);
+                    PrivateKey key = checkedKey(content, store, alias);
                     ready.setKeyEntry(alias, key, NO_PASSWORD, store.getCertificateChain(alias));
-                    certificates.add((X509Certificate) store.getCertificate(alias));
+                    leaves.add((X509Certificate) store.getCertificate(alias));
                 }
             }
+            if (store.size() == 0 && content.type() == StoreType.PKCS12) {
+                throw content.settings()
+                        .wrongLocation(content.file() + " has no private key that Java can read. Java skips keys that"
+                                + " are stored without encryption. " + toPem(content, "-nodes"));
+            }
         } catch (KeyStoreException impossible) {
-            throw new IllegalStateException("a store that was loaded", impossible);
+            throw new IllegalStateException("the store is loaded", impossible);
         }
-        if (certificates.isEmpty()) {
+        if (leaves.isEmpty()) {
             throw content.settings()
-                    .wrongLocation(
-                            content.file()
-                                    + " has certificates, but no private key. Name the file that was made together with the key.");
+                    .wrongLocation(content.file() + " has no private key. Use the store that holds the key.");
         }
-        return new OwnKeys(ready, certificates);
+        return new OwnKeys(ready, leaves);
     }
 
-    private static PrivateKey checkedKey(StoreContent content, KeyStore store, String alias, char[] password)
-            throws StoreException, KeyStoreException {
+    private static PrivateKey checkedKey(StoreContent content, KeyStore store, String alias) throws StoreException {
+        StoreSettings settings = content.settings();
         String entry = "the entry \"" + alias + "\" of " + content.file();
         try {
-            Key key = store.getKey(alias, password);
+            Key key = store.getKey(alias, content.password().toCharArray());
             Certificate certificate = store.getCertificate(alias);
             if (!(key instanceof PrivateKey own) || !(certificate instanceof X509Certificate)) {
-                throw content.settings()
-                        .wrongLocation(entry + " is no private key with an X.509 certificate. Remove it.");
+                throw settings.wrongLocation(entry + " is not a private key with an X.509 certificate. Remove it.");
             }
             if (!PrivateKeys.belongTogether(own, certificate.getPublicKey())) {
-                throw content.settings()
-                        .wrongLocation("the key and the certificate in " + entry
-                                + " do not belong together. Put in the certificate that was issued for this key.");
+                throw settings.wrongLocation("the key and the certificate in " + entry
+                        + " do not belong together. Import the certificate that was issued for this key.");
             }
             return own;
-        } catch (UnrecoverableKeyException otherPassword) {
-            throw content.settings()
-                    .wrongLocation(
-                            entry + " has another password than the file. Give both the same (keytool -keypasswd).",
-                            otherPassword);
+        } catch (UnrecoverableKeyException unreadable) {
+            if (content.type() == StoreType.PKCS12) {
+                throw settings.wrongLocation(
+                        entry + " cannot be decrypted: its cipher is not supported, or its password differs from the"
+                                + " store's (" + unreadable.getMessage() + "). " + toPem(content, "-nodes"),
+                        unreadable);
+            }
+            throw settings.wrongLocation(
+                    entry + " has a different password than the store. Set it to the store's password: keytool"
+                            + " -keypasswd -alias " + alias + " -keystore " + content.file(),
+                    unreadable);
         } catch (GeneralSecurityException unusable) {
-            throw content.settings()
-                    .wrongLocation(entry + " cannot be used (" + unusable.getMessage() + ").", unusable);
+            throw unsupportedKey(content, unusable);
         }
     }
 
-    /** The certificates of authorities. */
+    static StoreException unsupportedKey(StoreContent content, GeneralSecurityException cause) {
+        return content.settings()
+                .wrongLocation(
+                        "this Java runtime does not support the key of " + content.file() + " (" + cause.getMessage()
+                                + "). Issue a certificate for an RSA, P-256, P-384, P-521, Ed25519 or Ed448 key.",
+                        cause);
+    }
+
+    /** Loads the trusted CA certificates. */
     static KeyStore authorities(StoreContent content) throws StoreException {
         try {
-            KeyStore store = content.type() == StoreType.PEM ? empty() : binary(content);
-            if (content.type() == StoreType.PEM) {
-                int number = 0;
-                for (X509Certificate certificate : certificates(content)) {
-                    store.setCertificateEntry("authority-" + ++number, certificate);
-                }
+            List<? extends Certificate> certificates =
+                    content.type() == StoreType.PEM ? pemCertificates(content) : bareCertificates(content);
+            if (certificates.isEmpty() && content.type() != StoreType.PEM) {
+                certificates = trustedEntries(content);
             }
-            for (String alias : Collections.list(store.aliases())) {
-                if (store.isCertificateEntry(alias)) {
-                    return store;
-                }
+            if (certificates.isEmpty()) {
+                throw content.settings()
+                        .wrongLocation(
+                                content.file() + " has no CA certificate. Use the file with the CA's certificate."
+                                        + " A JKS or PKCS12 store needs an entry that was added with keytool -importcert.");
             }
+            KeyStore store = empty();
+            for (Certificate certificate : certificates) {
+                store.setCertificateEntry("authority-" + store.size(), certificate);
+            }
+            return store;
         } catch (KeyStoreException impossible) {
-            throw new IllegalStateException("a store that was loaded", impossible);
+            throw new IllegalStateException("the store is loaded", impossible);
         }
-        throw content.settings()
-                .wrongLocation(content.file()
-                        + " has no certificate of an authority. Name the file with the CA's certificate; one made by keytool needs its"
-                        + " password, and an entry made with -importcert.");
+    }
+
+    /** Returns the trusted entries. A store without any may be a key store with a self-signed certificate that all servers share. */
+    private static List<Certificate> trustedEntries(StoreContent content) throws StoreException, KeyStoreException {
+        KeyStore store = binary(content);
+        if (store.size() == 0 && content.type() == StoreType.PKCS12) {
+            throw content.settings()
+                    .wrongLocation(content.file() + " has no certificate that is marked as trusted. Java ignores the"
+                            + " certificates that openssl pkcs12 -export -nokeys writes. " + toPem(content, "-nokeys"));
+        }
+        List<Certificate> trusted = new ArrayList<>();
+        List<Certificate> selfSigned = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.isCertificateEntry(alias)) {
+                trusted.add(store.getCertificate(alias));
+            } else if (store.getCertificate(alias) instanceof X509Certificate own
+                    && own.getSubjectX500Principal().equals(own.getIssuerX500Principal())) {
+                selfSigned.add(own);
+            }
+        }
+        return trusted.isEmpty() ? selfSigned : trusted;
+    }
+
+    /** Returns the certificates of a DER or PKCS#7 file, and an empty list for any other file. */
+    private static List<Certificate> bareCertificates(StoreContent content) {
+        if (content.type() != StoreType.PKCS12) {
+            return List.of();
+        }
+        try {
+            return List.copyOf(CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(content.bytes())));
+        } catch (CertificateException otherFormat) {
+            return List.of();
+        }
     }
 
     private static KeyStore binary(StoreContent content) throws StoreException {
+        StoreSettings settings = content.settings();
+        if (StoreType.isJceks(content.bytes())) {
+            throw settings.wrongLocation(content.file() + " is a JCEKS store, which is not supported. Convert it:"
+                    + " keytool -importkeystore -srckeystore " + content.file()
+                    + " -srcstoretype JCEKS -destkeystore converted.p12 -deststoretype PKCS12");
+        }
         try {
             KeyStore store = KeyStore.getInstance(content.type().name());
             store.load(
@@ -120,80 +184,55 @@ final class Stores {
                     content.password().toCharArray());
             return store;
         } catch (KeyStoreException unknown) {
-            throw content.settings()
-                    .wrongLocation(
-                            "this Java runtime has no " + content.type() + " stores. Convert " + content.file()
-                                    + " to PKCS12 or PEM.",
-                            unknown);
+            throw settings.wrongLocation(
+                    "this Java runtime does not support " + content.type() + " stores. Convert " + content.file()
+                            + " to PKCS12 or PEM.",
+                    unknown);
         } catch (IOException | GeneralSecurityException unreadable) {
-            boolean password = unreadable.getCause() instanceof UnrecoverableKeyException;
-            String what = password
-                    ? "the password does not open " + content.file() + ". Correct "
-                            + content.settings().key() + ".password, or the file that .passwordPath names."
-                    : content.file() + " is no " + content.type() + " store, or is damaged (" + unreadable.getMessage()
-                            + ").";
-            throw content.settings().wrongLocation(what, unreadable);
+            throw settings.wrongLocation(loadFailure(content, unreadable), unreadable);
         }
     }
 
-    private static KeyStore pemKeys(StoreContent content) throws StoreException {
-        List<X509Certificate> chain = certificates(content);
-        if (chain.isEmpty()) {
-            throw content.settings().wrongLocation(content.file() + " has no certificate. Put it before the key.");
+    private static String loadFailure(StoreContent content, Exception failure) {
+        StringBuilder messages = new StringBuilder();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            messages.append(cause.getMessage()).append('\n');
         }
-        PemText.Block block = privateKey(content);
-        try {
-            PrivateKey key = PrivateKeys.read(block, chain.get(0).getPublicKey(), content.password());
-            KeyStore store = empty();
-            store.setKeyEntry("key", key, NO_PASSWORD, chain.toArray(new Certificate[0]));
-            return store;
-        } catch (GeneralSecurityException | IOException | RuntimeException unusable) {
-            // The decoders of the runtime answer damaged bytes with exceptions of many kinds.
-            String remedy = block.label().startsWith("ENCRYPTED")
-                    ? "or " + content.settings().key() + ".password does not open it."
-                    : "or it is of another kind.";
-            throw content.settings()
-                    .wrongLocation(
-                            "the private key of " + content.file() + " does not go with its certificate, " + remedy,
-                            unusable);
+        boolean unsupported = messages.indexOf("PBE") >= 0 || messages.indexOf("Algorithm ") >= 0;
+        if (messages.indexOf("Password is not ASCII") >= 0) {
+            return "the password of " + content.file() + " has non-ASCII characters, which this Java runtime does not"
+                    + " support for PKCS12. " + toPem(content, "-nodes");
         }
+        if (unsupported && content.type() == StoreType.PKCS12) {
+            return content.file() + " is encrypted with an algorithm that this Java runtime does not support ("
+                    + failure.getMessage() + "). " + toPem(content, "-nodes");
+        }
+        if (failure.getCause() instanceof UnrecoverableKeyException) {
+            return "the password does not open " + content.file() + ". Correct "
+                    + content.settings().key() + ".password, or the file that .passwordPath names.";
+        }
+        return content.file() + " is not a valid " + content.type() + " store (" + failure.getMessage() + ").";
     }
 
-    private static PemText.Block privateKey(StoreContent content) throws StoreException {
-        PemText.Block block = PemText.of(content.key().orElse(content.bytes()))
-                .privateKey()
-                .orElseThrow(() -> content.settings()
-                        .wrongLocation("the file .key beside " + content.file() + " has no private key."));
-        if (block.isEncryptedBefore()) {
-            throw content.settings()
-                    .wrongLocation("the private key of " + content.file()
-                            + " is encrypted in an old form. Convert it: openssl pkcs8 -topk8 -in <old> -out <new>.");
-        }
-        try {
-            block.content();
-        } catch (IOException damaged) {
-            throw content.settings()
-                    .wrongLocation(
-                            "the private key of " + content.file() + " is damaged (" + damaged.getMessage() + ").",
-                            damaged);
-        }
-        return block;
+    private static String toPem(StoreContent content, String option) {
+        return "Convert it: openssl pkcs12 " + option + " -in " + content.file() + " -out converted.pem";
     }
 
-    private static List<X509Certificate> certificates(StoreContent content) throws StoreException {
+    private static List<X509Certificate> pemCertificates(StoreContent content) throws StoreException {
         try {
             return PemText.of(content.bytes()).certificates();
-        } catch (CertificateException | IOException damaged) {
+        } catch (CertificateException | IOException corrupt) {
             throw content.settings()
                     .wrongLocation(
-                            "a certificate in " + content.file() + " is damaged (" + damaged.getMessage() + ").",
-                            damaged);
+                            "a certificate in " + content.file() + " is corrupt or not supported ("
+                                    + corrupt.getMessage() + ").",
+                            corrupt);
         }
     }
 
     /**
-     * A store in memory. The runtime takes a key out of its store for each handshake: from PKCS12, which guards a key by ten thousand rounds of a
-     * hash, that takes many times as long as the handshake itself.
+     * Creates an in-memory store. The runtime fetches the key from its store for each handshake. With PKCS12, which protects a key with
+     * 10,000 hash iterations, that would take many times as long as the handshake itself.
      */
     private static KeyStore empty() {
         try {

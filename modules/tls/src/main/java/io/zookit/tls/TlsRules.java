@@ -27,7 +27,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     private static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
 
     private static final String NEWEST = "TLSv1.3";
-    /** What a client speaks unless it is told: servers before ZooKeeper 3.9 have the older one alone. */
+    /** The default for clients and between servers: ZooKeeper before 3.9 enables only TLS 1.2. */
     private static final String EITHER = "TLSv1.3,TLSv1.2";
     /** The suites of TLS 1.3 leave open how the key is agreed on, so that their names have no such word. */
     private static final String BEFORE_NEWEST = "_WITH_";
@@ -70,6 +70,11 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                         prefix,
                         "false",
                         "Whether a client's certificate has to be for the address that it connects from."));
+    }
+
+    /** Returns the protocol setting for connections between servers. */
+    static Setting protocolBetweenServers(String prefix) {
+        return setting(PROTOCOL, prefix, EITHER, "The TLS versions to accept if ssl.enabledProtocols is not set.");
     }
 
     /** Those of a client, which decides on the server's certificate and not on that of others. */

@@ -155,7 +155,7 @@ class KeyFormsTest {
                     keys,
                     "trustStore.password",
                     "changeit");
-            assertTrue(noAuthority.contains("no certificate of an authority"), noAuthority);
+            assertTrue(noAuthority.contains("has no CA certificate"), noAuthority);
         }
     }
 
@@ -170,13 +170,13 @@ class KeyFormsTest {
                 .contains("there is no file " + directory.resolve("alone.key")));
         assertTrue(refusal("keyStore.location", file("key.pem", server.getPrivateKeyPEM()))
                 .contains("has no certificate"));
-        assertTrue(refusal("keyStore.location", file("noise.p12", "noise")).contains("is no PKCS12 store"));
+        assertTrue(refusal("keyStore.location", file("noise.p12", "noise")).contains("is not a valid PKCS12 store"));
         X509Bundle other = KeyFiles.issued("other", authority);
         assertTrue(refusal("keyStore.location", file("two.pem", other.getPrivateKeyPEM(), server.getCertificatePEM()))
                 .contains("do not belong together"));
         X509Bundle rsa = KeyFiles.builder().rsa2048().subject("CN=rsa").buildIssuedBy(authority);
         assertTrue(refusal("keyStore.location", file("kinds.pem", rsa.getPrivateKeyPEM(), server.getCertificatePEM()))
-                .contains("does not go with its certificate"));
+                .contains("do not belong together"));
         String old = "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----\n";
         assertTrue(refusal("keyStore.location", file("old.pem", server.getCertificatePEM(), old))
                 .contains("openssl pkcs8 -topk8"));
@@ -190,11 +190,11 @@ class KeyFormsTest {
         String key = server.getPrivateKeyPEM();
         String broken = file("broken.pem", key, begin + "AA==AAAA" + end);
         String said = refusal("keyStore.location", broken);
-        assertTrue(said.contains("a certificate in " + broken + " is damaged (no base64: "), said);
+        assertTrue(said.contains("a certificate in " + broken + " is corrupt or not supported (no base64: "), said);
         String open = file("open.pem", key, begin + "AA==\n" + begin + "AAAA" + end);
         assertEquals(
                 "ssl.keyStore.location: a certificate in " + open
-                        + " is damaged (its line -----END CERTIFICATE----- is missing).",
+                        + " is corrupt or not supported (its line -----END CERTIFICATE----- is missing).",
                 refusal("keyStore.location", open));
         String trusted = refusal(
                 "keyStore.location",
@@ -206,7 +206,7 @@ class KeyFormsTest {
         String chain = file("chain.crt", server.getCertificatePEM());
         file("chain.key", "-----BEGIN PRIVATE KEY-----\nAA==AAAA\n-----END PRIVATE KEY-----\n");
         String ofKey = refusal("keyStore.location", chain);
-        assertTrue(ofKey.contains("the private key of " + chain + " is damaged (no base64: "), ofKey);
+        assertTrue(ofKey.contains("the private key of " + chain + " is corrupt (no base64: "), ofKey);
     }
 
     /** A file that was cut off, or put together from parts without a line break, must not lose a certificate in silence. */
@@ -222,15 +222,16 @@ class KeyFormsTest {
         String inTheMiddle = file("middle.pem", withoutLast, authority.getCertificatePEM());
         for (String trusted : List.of(atTheEnd, inTheMiddle)) {
             assertEquals(
-                    "ssl.trustStore.location: a certificate in " + trusted + " is damaged (its line " + last
-                            + " is missing).",
+                    "ssl.trustStore.location: a certificate in " + trusted + " is corrupt or not supported (its line "
+                            + last + " is missing).",
                     refusal("keyStore.location", keys, "trustStore.location", trusted));
         }
         String begun = file("begun.pem", authority.getCertificatePEM(), withoutFirst);
         String said = refusal("keyStore.location", keys, "trustStore.location", begun);
-        assertTrue(said.contains(begun + " is damaged (its line " + first + " is missing)"), said);
+        assertTrue(said.contains(begun + " is corrupt or not supported (its line " + first + " is missing)"), said);
         String chain = file("chain.pem", server.getPrivateKeyPEM(), server.getCertificatePEM(), withoutLast);
-        assertTrue(refusal("keyStore.location", chain).contains("a certificate in " + chain + " is damaged"));
+        assertTrue(refusal("keyStore.location", chain)
+                .contains("a certificate in " + chain + " is corrupt or not supported"));
         assertServes(
                 "keyStore.location",
                 keys,
@@ -244,7 +245,7 @@ class KeyFormsTest {
         String keys = file("cut.pem", server.getCertificatePathPEM(), key);
         String said = refusal("keyStore.location", keys);
         assertTrue(
-                said.contains("the private key of " + keys + " is damaged (its line -----END PRIVATE KEY-----"), said);
+                said.contains("the private key of " + keys + " is corrupt (its line -----END PRIVATE KEY-----"), said);
     }
 
     /** As {@code openssl x509 -trustout} writes it: the certificate, and after it what it is trusted for. */

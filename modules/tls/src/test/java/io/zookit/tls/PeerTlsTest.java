@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -115,6 +116,52 @@ class PeerTlsTest {
         assertEquals("welcome", exchange(member(named("zk1"), "hostnameVerification", "false"), "zk2", two, "zk1"));
         PeerTls lenient = member(named("zk2"), "clientHostnameVerification", "false");
         assertEquals("welcome", exchange(member(named("any")), "zk2", lenient, "zk1"));
+    }
+
+    @Test
+    void aMemberWithOnlyTls12Connects() throws Exception {
+        PeerTls current = member(named("zk1"));
+        PeerTls old = member(named("zk2"), "protocol", "TLSv1.2");
+        assertEquals("welcome", exchange(old, "zk1", current, "zk2"));
+        assertEquals("welcome", exchange(current, "zk2", old, "zk1"));
+    }
+
+    @Test
+    void bothSidesNameTheKeyWhenTheyHaveNoCommonProtocolVersion() throws Exception {
+        PeerTls strict = member(named("zk1"), "enabledProtocols", "TLSv1.3");
+        PeerTls old = member(named("zk2"), "protocol", "TLSv1.2");
+        for (String failure : List.of(exchange(old, "zk1", strict, "zk2"), exchange(strict, "zk2", old, "zk1"))) {
+            String[] sides = failure.split("listener: ", -1);
+            assertTrue(sides[0].contains("ssl.quorum.enabledProtocols"), failure);
+            assertTrue(sides[1].contains("ssl.quorum.enabledProtocols"), failure);
+        }
+    }
+
+    @Test
+    void aShortNameInTheServerLineIsReportedWithTheFixes() throws Exception {
+        X509Bundle full = named("zk1.example.org");
+        String mismatch = member(full).nameMismatch(List.of("zk1")).orElseThrow();
+        assertTrue(mismatch.contains("is for zk1.example.org, but this server's line names zk1,"), mismatch);
+        assertTrue(mismatch.contains("ssl.quorum.allowReverseDnsLookup=true"), mismatch);
+        for (String host : List.of("ZK1.example.org", "0.0.0.0", "::")) {
+            assertEquals(Optional.empty(), member(full).nameMismatch(List.of(host)), host);
+        }
+        assertEquals(
+                Optional.empty(), member(full, "hostnameVerification", "false").nameMismatch(List.of("zk1")));
+        List<String> address = List.of("127.0.0.1");
+        assertEquals(
+                Optional.empty(),
+                member(named("looked.up"), "allowReverseDnsLookup", "true").nameMismatch(address));
+        assertTrue(member(full, "allowReverseDnsLookup", "true")
+                .nameMismatch(address)
+                .isPresent());
+    }
+
+    @Test
+    void aNameInACertificateCannotForgeALogLine() {
+        String reason =
+                HandshakeFailure.reason(new OtherNameException("a\nERROR b\u001b[2J" + "c".repeat(9000), "zk1"));
+        assertTrue(reason.contains("a?ERROR b?[2J") && reason.length() < 2100, reason);
     }
 
     /** It decides on authorities, and not on names. */

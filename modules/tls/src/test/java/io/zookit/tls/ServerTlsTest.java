@@ -139,7 +139,9 @@ class ServerTlsTest {
         SSLEngine client = Handshake.client(authority, KeyFiles.issued("client", authority));
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
         SSLException failure = assertThrows(SSLException.class, () -> Handshake.run(client, open().engine(PEER)));
-        assertTrue(HandshakeFailure.reason(failure).contains("see ssl.enabledProtocols"), failure.toString());
+        assertTrue(
+                HandshakeFailure.reason(failure).contains("set ssl.enabledProtocols=TLSv1.3,TLSv1.2"),
+                failure.toString());
 
         assertThrows(SettingException.class, () -> open("protocol", "TLSv9"));
         assertThrows(SettingException.class, () -> open("ciphersuites", "TLS_NONE"));

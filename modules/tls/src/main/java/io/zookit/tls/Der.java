@@ -1,0 +1,148 @@
+package io.zookit.tls;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** One ASN.1 element in DER. Supports the subset that private key files use: one-byte tags and definite lengths. Immutable. */
+final class Der {
+    static final int INTEGER = 0x02;
+    static final int OCTET_STRING = 0x04;
+    static final int OBJECT_IDENTIFIER = 0x06;
+    static final int SEQUENCE = 0x30;
+
+    private final byte[] source;
+    private final int start;
+    private final int contentStart;
+    private final int end;
+
+    private Der(byte[] source, int start, int limit) throws IOException {
+        if (limit - start < 2) {
+            throw truncated();
+        }
+        int first = source[start + 1] & 0xff;
+        int lengthBytes = first < 0x80 ? 0 : first - 0x80;
+        if (first == 0x80 || lengthBytes > Integer.BYTES) {
+            throw new IOException("invalid DER length");
+        }
+        this.source = source;
+        this.start = start;
+        this.contentStart = start + 2 + lengthBytes;
+        if (contentStart > limit) {
+            throw truncated();
+        }
+        long length = lengthBytes == 0 ? first : new BigInteger(1, source, start + 2, lengthBytes).longValue();
+        if (length > limit - contentStart) {
+            throw truncated();
+        }
+        this.end = contentStart + (int) length;
+    }
+
+    /** Parses a SEQUENCE that spans the whole array. */
+    static Der sequence(byte[] encoded) throws IOException {
+        Der element = new Der(encoded, 0, encoded.length).expect(SEQUENCE);
+        if (element.end != encoded.length) {
+            throw new IOException("data after the end of the DER structure");
+        }
+        return element;
+    }
+
+    /** Encodes an element from its tag and the parts of its content. The length has the shortest form, as DER requires. */
+    static byte[] encode(int tag, byte[]... parts) {
+        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        if (length < 0x80) {
+            out.write(length);
+        } else {
+            int lengthBytes = Integer.BYTES - Integer.numberOfLeadingZeros(length) / Byte.SIZE;
+            out.write(0x80 + lengthBytes);
+            for (int i = lengthBytes - 1; i >= 0; i--) {
+                out.write(length >> (i * Byte.SIZE));
+            }
+        }
+        Arrays.stream(parts).forEach(out::writeBytes);
+        return out.toByteArray();
+    }
+
+    int tag() {
+        return source[start] & 0xff;
+    }
+
+    /** Returns the whole element, including tag and length. */
+    byte[] encoded() {
+        return Arrays.copyOfRange(source, start, end);
+    }
+
+    List<Der> children() throws IOException {
+        expect(SEQUENCE);
+        List<Der> children = new ArrayList<>();
+        int next = contentStart;
+        while (next < end) {
+            Der child = new Der(source, next, end);
+            children.add(child);
+            next = child.end;
+        }
+        return children;
+    }
+
+    Der child(int index) throws IOException {
+        List<Der> children = children();
+        if (index >= children.size()) {
+            throw truncated();
+        }
+        return children.get(index);
+    }
+
+    byte[] octets() throws IOException {
+        return content(OCTET_STRING);
+    }
+
+    int positiveInt() throws IOException {
+        byte[] content = content(INTEGER);
+        BigInteger value = content.length == 0 ? BigInteger.ZERO : new BigInteger(content);
+        if (value.signum() <= 0 || value.bitLength() >= Integer.SIZE) {
+            throw new IOException("integer out of range");
+        }
+        return value.intValue();
+    }
+
+    /** Returns an object identifier in dotted notation. */
+    String objectIdentifier() throws IOException {
+        StringBuilder text = new StringBuilder();
+        long arc = 0;
+        for (byte part : content(OBJECT_IDENTIFIER)) {
+            arc = (arc << 7) | (part & 0x7f);
+            if (part >= 0) {
+                if (text.length() == 0) {
+                    // The first value holds two arcs.
+                    long root = Math.min(arc / 40, 2);
+                    text.append(root);
+                    arc -= root * 40;
+                }
+                text.append('.').append(arc);
+                arc = 0;
+            }
+        }
+        return text.toString();
+    }
+
+    private byte[] content(int tag) throws IOException {
+        expect(tag);
+        return Arrays.copyOfRange(source, contentStart, end);
+    }
+
+    private Der expect(int tag) throws IOException {
+        if (tag() != tag) {
+            throw new IOException("unexpected DER tag " + tag());
+        }
+        return this;
+    }
+
+    private static IOException truncated() {
+        return new IOException("truncated DER structure");
+    }
+}
