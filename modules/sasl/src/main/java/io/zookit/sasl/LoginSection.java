@@ -19,14 +19,15 @@ import javax.security.auth.login.LoginException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One section of a JAAS file, as the files of Apache ZooKeeper have them: users with passwords stand in the options of a login module whose
- * class is not needed here, and any other module, such as that of Kerberos, is the Java runtime's to load.
+ * One section of a JAAS file. Entries with passwords, such as ZooKeeper's {@code DigestLoginModule} and Kafka's {@code PlainLoginModule},
+ * are read from their options without loading the class. Any other entry is a Kerberos login, which the Java runtime loads.
  */
 public final class LoginSection {
     private static final String USER = "user_";
     private static final String NAME = "username";
     private static final String PASSWORD = "password";
-    private static final String WITHOUT_CLASS = "DigestLoginModule";
+    private static final Pattern PASSWORD_MODULE = Pattern.compile(".*(Digest|Plain|Scram)LoginModule");
+    private static final Pattern KERBEROS_MODULE = Pattern.compile("(?i).*(krb5|kerberos).*");
     private static final Pattern LINE = Pattern.compile("[Ll]ine (\\d+)");
 
     private final String name;
@@ -56,7 +57,7 @@ public final class LoginSection {
                     found.put(key.substring(USER.length()), String.valueOf(value));
                 }
             });
-            if (!entry.getLoginModuleName().endsWith(WITHOUT_CLASS)) {
+            if (!holdsPasswords(entry)) {
                 others.add(entry);
             } else if (first == null && options.containsKey(NAME) && options.containsKey(PASSWORD)) {
                 first = new UserPassword(String.valueOf(options.get(NAME)), String.valueOf(options.get(PASSWORD)));
@@ -65,6 +66,21 @@ public final class LoginSection {
         this.users = Collections.unmodifiableMap(found);
         this.own = first;
         this.modules = List.copyOf(others);
+    }
+
+    /** Returns whether an entry only carries user names and passwords, so that its class does not have to be loaded. */
+    private static boolean holdsPasswords(AppConfigurationEntry entry) {
+        String module = entry.getLoginModuleName();
+        Map<String, ?> options = entry.getOptions();
+        if (PASSWORD_MODULE.matcher(module).matches()) {
+            return true;
+        }
+        boolean kerberos = KERBEROS_MODULE.matcher(module).matches()
+                || options.containsKey("principal")
+                || options.containsKey("keyTab");
+        return !kerberos
+                && (options.keySet().stream().anyMatch(key -> key.startsWith(USER))
+                        || (options.containsKey(NAME) && options.containsKey(PASSWORD)));
     }
 
     /**

@@ -11,12 +11,15 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out who others are: by DIGEST-MD5 for the users of a login section, and by GSSAPI where the section has a Kerberos login. Safe for all
  * threads.
  */
 public final class SaslAcceptor {
+    private static final Logger LOG = LoggerFactory.getLogger(SaslAcceptor.class);
     private static final String DIGEST = "DIGEST-MD5";
     private static final String KERBEROS = "GSSAPI";
 
@@ -50,15 +53,17 @@ public final class SaslAcceptor {
                     + ", and a server needs one such as zookeeper/zk1.example.org@EXAMPLE.ORG");
         }
         if (login == null && users.isEmpty()) {
-            throw new LoginException(
-                    section + " has neither a Kerberos login nor users, written user_<name>=\"<password>\"");
+            LOG.warn(
+                    "{} has no Kerberos login and no users, so every SASL login that it handles fails. Add users as"
+                            + " user_<name>=\"<password>\"",
+                    section);
         }
         return new SaslAcceptor(users, protocol, serverName, login);
     }
 
     /** For people: who can log in. */
     public String text() {
-        String byName = users.isEmpty() ? "" : users.size() + " users by DIGEST-MD5";
+        String byName = users.isEmpty() && login != null ? "" : users.size() + " users by DIGEST-MD5";
         String byTicket = login == null ? "" : "Kerberos clients of " + login.principal();
         return byName + (byName.isEmpty() || byTicket.isEmpty() ? "" : ", ") + byTicket;
     }

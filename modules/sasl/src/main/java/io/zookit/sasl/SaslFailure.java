@@ -1,11 +1,14 @@
 package io.zookit.sasl;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Says why SASL has failed, and which side has to change what, in the place of the many layers of exceptions. */
 public final class SaslFailure {
     private static final int DEPTH_MAX = 16;
+    private static final int MESSAGE_CHARS_MAX = 400;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private SaslFailure() {}
 
@@ -13,7 +16,7 @@ public final class SaslFailure {
      * Finds the reason.
      *
      * @param failure what was thrown
-     * @return one clause without a full stop, and without a secret
+     * @return one short line without control characters, a full stop or a secret
      */
     public static String reason(Throwable failure) {
         StringBuilder all = new StringBuilder();
@@ -25,7 +28,13 @@ public final class SaslFailure {
             cause = cause.getCause();
         }
         String known = byWords(all.toString().toLowerCase(Locale.ROOT));
-        return known.isEmpty() ? last : known + " (" + last + ")";
+        return known.isEmpty() ? oneLine(last) : known + " (" + oneLine(last) + ")";
+    }
+
+    /** The runtime's messages quote parts of the peer's token, such as the realm, which must not forge or flood log lines. */
+    private static String oneLine(String message) {
+        String kept = message.length() > MESSAGE_CHARS_MAX ? message.substring(0, MESSAGE_CHARS_MAX) + "..." : message;
+        return UNPRINTABLE.matcher(kept).replaceAll("?");
     }
 
     /** The runtime says these things in words alone; empty for what needs no others. */

@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.spi.ServerClock;
 import java.io.IOException;
 import java.net.PortUnreachableException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.Test;
@@ -85,8 +88,71 @@ class SaslTest {
         assertEquals(
                 Optional.empty(),
                 LoginSection.read("None", directory.resolve("jaas.conf").toString()));
-        assertRefused("neither a Kerberos login nor users", "Empty");
         assertRefused("the login of section Tickets", "Tickets");
+    }
+
+    private static SaslAcceptor acceptor(LoginSection section) throws LoginException {
+        return SaslAcceptor.open(section, Map.of(), "protocol", "server", ServerClock.system());
+    }
+
+    private static String authenticate(LoginSection client, LoginSection server) throws Exception {
+        SaslInitiator.Proof proof = SaslInitiator.open(client, "protocol", "server", ServerClock.system(), 0)
+                .begin("zk/host", "host");
+        SaslExchange exchange = acceptor(server).begin(new byte[0]);
+        exchange.step(proof.step(exchange.step(new byte[0])));
+        return exchange.name();
+    }
+
+    @Test
+    void passwordModulesOfOtherProjectsWorkWithoutTheirClasses() throws Exception {
+        for (String module : List.of(
+                "org.apache.kafka.common.security.plain.PlainLoginModule",
+                "org.apache.kafka.common.security.scram.ScramLoginModule",
+                "com.example.Passwords")) {
+            String text = "Server { MODULE required username=\"admin\" password=\"a\" user_broker=\"b\"; };\n"
+                    + "Client { MODULE required username=\"broker\" password=\"b\"; };\n";
+            String file = Files.writeString(directory.resolve("kafka.conf"), text.replace("MODULE", module))
+                    .toString();
+            assertEquals(
+                    "broker",
+                    authenticate(
+                            LoginSection.read("Client", file).orElseThrow(),
+                            LoginSection.read("Server", file).orElseThrow()));
+        }
+    }
+
+    @Test
+    void aServerSectionWithoutUsersOpensAndAdmitsNobody() throws Exception {
+        LoginSection ownLogin = section("QuorumLearner", "secret");
+        for (LoginSection server : List.of(section("Empty", "x"), ownLogin)) {
+            assertEquals("0 users by DIGEST-MD5", acceptor(server).text());
+            assertThrows(SaslException.class, () -> authenticate(ownLogin, server));
+        }
+    }
+
+    @Test
+    void aTokenCannotForgeALogLine() throws Exception {
+        String forged = "x\r\nERROR forged\u001b[2J\u0085\u2028" + "y".repeat(2000);
+        for (String field : List.of("realm", "nonce", "qop", "charset", "digest-uri")) {
+            SaslExchange exchange = acceptor(section("QuorumServer", "x")).begin(new byte[0]);
+            String challenge = new String(exchange.step(new byte[0]), StandardCharsets.UTF_8);
+            Map<String, String> fields = new TreeMap<>(Map.of(
+                    "charset", "utf-8",
+                    "username", "member",
+                    "realm", "server",
+                    "nonce", challenge.replaceAll(".*nonce=\"([^\"]*)\".*", "$1"),
+                    "nc", "00000001",
+                    "cnonce", "a",
+                    "digest-uri", "protocol/server",
+                    "response", "0",
+                    "qop", "auth"));
+            fields.put(field, forged);
+            StringJoiner token = new StringJoiner(",");
+            fields.forEach((name, value) -> token.add(name + "=\"" + value + "\""));
+            String reason = SaslFailure.reason(assertThrows(
+                    SaslException.class, () -> exchange.step(token.toString().getBytes(StandardCharsets.UTF_8))));
+            assertTrue(reason.length() < 500 && reason.chars().allMatch(c -> c >= ' ' && c < 0x7f), reason);
+        }
     }
 
     /** By this the server ends in a way after which it is started again. */
