@@ -15,9 +15,11 @@ import java.util.OptionalLong;
  *
  * @param host a name or an address; empty for all addresses
  * @param port 0 for any free one; empty for none
+ * @param secureHost the host from the server's own line if that line names the secure port; empty for all addresses
  * @param contradiction why keys and line cannot both hold, if they cannot
  */
-record ClientListener(Optional<String> host, OptionalInt port, Optional<Problem> contradiction) {
+record ClientListener(
+        Optional<String> host, OptionalInt port, Optional<String> secureHost, Optional<Problem> contradiction) {
     static final String LOOPBACK = "127.0.0.1";
     private static final List<String> ALL_ADDRESSES = List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
@@ -26,11 +28,13 @@ record ClientListener(Optional<String> host, OptionalInt port, Optional<Problem>
      *
      * @param entries what is written
      * @param port the value of {@code clientPort}, if there is one
+     * @param securePort the value of {@code secureClientPort}, if there is one
      * @param serverId this server's number, if it is known
      */
     static ClientListener of(
             Map<String, ConfigEntry> entries,
             OptionalInt port,
+            OptionalInt securePort,
             Ensemble ensemble,
             OptionalLong serverId,
             boolean alone) {
@@ -40,23 +44,27 @@ record ClientListener(Optional<String> host, OptionalInt port, Optional<Problem>
         Optional<ClientAddress> line =
                 own.flatMap(member -> member.clients().stream().findFirst());
         if (line.isEmpty()) {
-            return new ClientListener(host, port, Optional.empty());
+            return new ClientListener(host, port, Optional.empty(), Optional.empty());
         }
         Optional<String> lineHost = specific(line.get().host());
         int linePort = line.get().port();
+        if (port.isEmpty() && securePort.equals(OptionalInt.of(linePort))) {
+            // The line advertises the secure port, and there is no plaintext port.
+            return new ClientListener(Optional.empty(), port, lineHost.or(() -> host), Optional.empty());
+        }
         // An address without a port of its own limits the line too.
         OptionalInt ownPort = port.isPresent() ? port : OptionalInt.of(linePort);
         // Port 0 is for programs that embed a server: any free one, whatever the line says.
         boolean samePort = ownPort.getAsInt() == 0 || ownPort.getAsInt() == linePort;
         boolean sameHost = host.isEmpty() || (lineHost.isPresent() && !differ(host.get(), lineHost.get()));
         if (samePort && sameHost) {
-            return new ClientListener(lineHost.or(() -> host), ownPort, Optional.empty());
+            return new ClientListener(lineHost.or(() -> host), ownPort, Optional.empty(), Optional.empty());
         }
         Optional<ConfigEntry> key = Optional.ofNullable(entries.get(samePort ? "clientPortAddress" : "clientPort"));
-        return new ClientListener(host, ownPort, contradiction(key, own.get(), serverId.isPresent()));
+        return new ClientListener(host, ownPort, Optional.empty(), contradiction(key, own.get(), serverId.isPresent()));
     }
 
-    private static Optional<Member> ownLine(Ensemble ensemble, OptionalLong serverId, boolean alone) {
+    static Optional<Member> ownLine(Ensemble ensemble, OptionalLong serverId, boolean alone) {
         if (serverId.isPresent()) {
             return Optional.ofNullable(ensemble.members().get(serverId.getAsLong()));
         }

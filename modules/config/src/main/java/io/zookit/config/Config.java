@@ -186,6 +186,14 @@ public final class Config {
                 .filter(value -> !value.isEmpty());
     }
 
+    /**
+     * Returns the value in effect for each key that the server itself uses, in the order of the reference. Values that the server
+     * derives or adjusts, such as the session timeouts, are the ones it computes. Keys that have no value are omitted.
+     */
+    public List<ConfigEntry> effectiveEntries() {
+        return EffectiveEntries.of(this);
+    }
+
     /** What was written for the settings of one plugin: the entries {@code <kind>.<id>.<name>}. */
     public List<ConfigEntry> pluginSettings(String kind, String id) {
         String prefix = kind + "." + id + ".";
@@ -242,7 +250,8 @@ public final class Config {
 
     /** The host name or address to listen on for clients by TLS; empty for all addresses. */
     public Optional<String> secureClientPortAddress() {
-        return text("secureClientPortAddress").flatMap(ClientListener::specific);
+        Optional<String> written = text("secureClientPortAddress");
+        return written.isPresent() ? written.flatMap(ClientListener::specific) : clients.secureHost();
     }
 
     /** The host name or address to listen on; empty for all addresses. The server's own line may say it too. */
@@ -266,9 +275,15 @@ public final class Config {
         return ClientListener.of(
                 entries,
                 port < 0 ? OptionalInt.empty() : OptionalInt.of((int) port),
+                secureClientPort(),
                 ensemble,
                 serverId,
                 mode() == Mode.STANDALONE);
+    }
+
+    /** Returns the server line that the client port and address are taken from, if any. */
+    Optional<Ensemble.Member> ownLine() {
+        return ClientListener.ownLine(ensemble, serverId(), mode() == Mode.STANDALONE);
     }
 
     /** What keys and server line say differently about where clients connect, if they do. */

@@ -109,9 +109,10 @@ final class ConfigChecks {
                     "is empty, so that only clients on this machine can connect. Write an address, or remove the line to listen on"
                             + " all."));
         }
-        boolean inServerLines = config.mode() == Mode.QUORUM
-                && config.ensemble().members().values().stream()
-                        .anyMatch(member -> !member.clients().isEmpty());
+        boolean inServerLines =
+                (config.mode() == Mode.QUORUM || config.secureClientPort().isPresent())
+                        && config.ensemble().members().values().stream()
+                                .anyMatch(member -> !member.clients().isEmpty());
         checkSecurePort();
         if (config.clientPort().isEmpty()
                 && (config.secureClientPort().isEmpty() || address != null)

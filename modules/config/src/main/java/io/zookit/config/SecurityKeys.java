@@ -29,7 +29,7 @@ final class SecurityKeys {
                     "authProvider.N",
                     CLASS,
                     "",
-                    "A further authentication scheme; the classes of Apache ZooKeeper stand for our plugins."),
+                    "An additional authentication scheme. Apache ZooKeeper's classes select the matching plugin; a custom class stops startup."),
             prefixed("DigestAuthenticationProvider.enabled", SWITCH, true, "Whether the scheme digest is understood.")
                     .ofPlugin(),
             prefixed("DigestAuthenticationProvider.digestAlg", TEXT, "SHA1", "The algorithm of digest ids.")

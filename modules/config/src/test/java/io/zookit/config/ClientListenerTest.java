@@ -45,6 +45,36 @@ class ClientListenerTest {
     }
 
     @Test
+    void aServerLineThatNamesTheSecurePortOpensNoPlaintextPort() throws IOException {
+        String lines = "secureClientPort=2281\nserver.1=a:2888:3888;127.0.0.1:2281\n";
+        for (Config config : List.of(read("", lines), read("1\n", THREE + lines))) {
+            assertEquals(List.of(), config.problems());
+            assertEquals(OptionalInt.empty(), config.clientPort());
+            assertEquals("127.0.0.1", config.secureClientPortAddress().orElse("everywhere"));
+        }
+        Config explicit = read("1\n", THREE + lines + "secureClientPortAddress=127.0.0.2\n");
+        assertEquals("127.0.0.2", explicit.secureClientPortAddress().orElse("everywhere"));
+        Config both = read("1\n", THREE + lines + "clientPort=2281\n");
+        assertEquals(1, Problem.errorsOf(both.problems()).size());
+    }
+
+    @Test
+    void effectiveEntriesHaveDerivedValuesAndTheirOrigin() throws IOException {
+        List<String> shown =
+                read("", "server.1=a:2888:3888;2182\ntickTime=100\nsnapCount=1\n").effectiveEntries().stream()
+                        .map(ConfigEntry::shown)
+                        .toList();
+        for (String expected : List.of(
+                "zoo.cfg:2 clientPort=2182",
+                "zoo.cfg:3 tickTime=100",
+                "zoo.cfg:4 snapCount=2",
+                "maxSessionTimeout=2000 (default)",
+                "dataLogDir=" + directory + " (default)")) {
+            assertTrue(shown.contains(expected), expected + " in " + shown);
+        }
+    }
+
+    @Test
     void ofAnEnsembleOnlyTheOwnLineCounts() throws IOException {
         String lines =
                 "clientPort=2181\nserver.1=a:1:2;127.0.0.1:2181\nserver.2=b:1:2;2181\ninitLimit=1\nsyncLimit=1\n";

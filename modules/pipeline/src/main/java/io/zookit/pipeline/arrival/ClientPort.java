@@ -76,7 +76,9 @@ public final class ClientPort implements AutoCloseable {
             wanted = null;
         }
         Opening plain = address -> transport.start(address, configured.backlog(), handler);
-        Optional<InetSocketAddress> first = other == null ? configured.plain() : Optional.of(address(other));
+        Optional<InetSocketAddress> first = other == null || hasPortOf(configured.secure(), address(other))
+                ? configured.plain()
+                : Optional.of(address(other));
         first.ifPresent(address -> bound = plain.at(address));
         secure = configured.secure().map(address -> transport.startSecure(address, configured.backlog(), handler));
         synchronized (this) {
@@ -148,6 +150,9 @@ public final class ClientPort implements AutoCloseable {
     /** Listens elsewhere, and answers whether that is settled: done, or no use to try again. */
     private boolean moveNow(String text) {
         InetSocketAddress address = address(text);
+        if (hasPortOf(secure, address)) {
+            return true;
+        }
         try {
             if (bound.isUnresolved() && opening != null) {
                 bound = opening.at(address);
@@ -169,6 +174,12 @@ public final class ClientPort implements AutoCloseable {
             LOG.debug("the server ends before it listens at {}", text);
             return true;
         }
+    }
+
+    /** A server line may name the secure port. That port never accepts plaintext. */
+    private static boolean hasPortOf(Optional<InetSocketAddress> secure, InetSocketAddress address) {
+        return secure.filter(listener -> listener.getPort() == address.getPort())
+                .isPresent();
     }
 
     private void tell(String text, String howLong, TransportException failure) {

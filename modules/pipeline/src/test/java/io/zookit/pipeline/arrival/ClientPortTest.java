@@ -72,6 +72,17 @@ class ClientPortTest {
     }
 
     @Test
+    void aServerLineThatNamesTheSecurePortOpensNoPlaintextPort() throws Exception {
+        port.moveTo("127.0.0.1:2281");
+        start(Optional.empty(), SECURE);
+        port.moveTo("0.0.0.0:2281");
+        for (Thread mover : movers) {
+            mover.join();
+        }
+        assertEquals(List.of("secure 2281"), List.copyOf(transport.calls));
+    }
+
+    @Test
     void whatTheMembersSayBeforeTheStartCounts() {
         port.moveTo("127.0.0.1:2182");
         start(PLAIN, Optional.empty());

@@ -1,0 +1,65 @@
+package io.zookit.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Computes {@link Config#effectiveEntries}. */
+final class EffectiveEntries {
+    private static final Set<String> FROM_SERVER_LINE =
+            Set.of("clientPort", "clientPortAddress", "secureClientPortAddress");
+
+    private EffectiveEntries() {}
+
+    static List<ConfigEntry> of(Config config) {
+        Map<String, String> derived = derived(config);
+        List<ConfigEntry> effective = new ArrayList<>();
+        for (List<Key> group : KeyCatalogue.groups().values()) {
+            for (Key key : group) {
+                if (key.effect() != Effect.SERVER) {
+                    continue;
+                }
+                if (key.isPattern()) {
+                    config.entries().stream()
+                            .filter(entry -> KeyCatalogue.find(entry.key()).equals(Optional.of(key)))
+                            .forEach(effective::add);
+                    continue;
+                }
+                Optional<ConfigEntry> written = config.entry(key.name());
+                String value = derived.getOrDefault(
+                        key.name(), written.map(config::meaning).orElse(key.defaultValue()));
+                if (!value.isEmpty()) {
+                    Origin origin = written.or(() -> serverLine(config, key))
+                            .map(ConfigEntry::origin)
+                            .orElse(new Origin.Default());
+                    effective.add(new ConfigEntry(key.name(), value, origin));
+                }
+            }
+        }
+        return List.copyOf(effective);
+    }
+
+    private static Optional<ConfigEntry> serverLine(Config config, Key key) {
+        return config.ownLine()
+                .filter(member -> FROM_SERVER_LINE.contains(key.name())
+                        && !member.clients().isEmpty())
+                .map(Ensemble.Member::entry);
+    }
+
+    private static Map<String, String> derived(Config config) {
+        Map<String, String> derived = new HashMap<>();
+        derived.put("dataDir", config.dataDir().toAbsolutePath().toString());
+        derived.put("dataLogDir", config.dataLogDir().toAbsolutePath().toString());
+        derived.put("minSessionTimeout", Integer.toString(config.minSessionTimeoutMillis()));
+        derived.put("maxSessionTimeout", Integer.toString(config.maxSessionTimeoutMillis()));
+        derived.put("snapCount", Integer.toString(config.snapCount()));
+        derived.put("autopurge.snapRetainCount", Integer.toString(config.autopurgeSnapRetainCount()));
+        config.clientPort().ifPresent(port -> derived.put("clientPort", Integer.toString(port)));
+        config.clientPortAddress().ifPresent(host -> derived.put("clientPortAddress", host));
+        config.secureClientPortAddress().ifPresent(host -> derived.put("secureClientPortAddress", host));
+        return derived;
+    }
+}
