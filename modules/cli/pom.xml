@@ -29,6 +29,10 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-server</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
         </dependency>
         <dependency>

@@ -136,7 +136,7 @@ fi
 configuration=zoo.cfg
 [ -e "$work/conf/$configuration" ] || configuration=zoo_sample.cfg
 ZOOCFGDIR="$work/conf" ZOOLIBDIR="$work/lib" ZOOPLUGINDIR="$work/plugins" ZOO_LOG_DIR="$work/logs" \
-  "$work/bin/zkTool.sh" check-config "$work/conf/$configuration" \
+  "$work/bin/zkTool.sh" check-config --config-only "$work/conf/$configuration" \
   || refuse "$list and $ZOOCFGDIR/$configuration do not make a server: correct the list, or give a zoo.cfg by --config DIR"
 rm -rf "$work/logs"
 

@@ -99,6 +99,7 @@ class LayoutRulesTest {
             Map.entry(
                     "cli",
                     Set.of(
+                            "io.zookit.server",
                             "io.zookit.kernel",
                             "io.zookit.config",
                             "io.zookit.spi",

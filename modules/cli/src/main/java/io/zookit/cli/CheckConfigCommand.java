@@ -1,31 +1,41 @@
 package io.zookit.cli;
 
 import io.zookit.config.Config;
+import io.zookit.config.ConfigEntry;
+import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.Surroundings;
+import io.zookit.server.StartupCheck;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Says everything a server would say about its configuration, without starting one. */
+/** Runs the validations of startup on a configuration, without starting a server. */
 @Command(
         name = "check-config",
-        description =
-                "Check a zoo.cfg and the plugins it chooses: every finding with file and line. Stored data is looked at only when several"
-                        + " storages have some.",
+        description = {
+            "Validate a zoo.cfg as startup does, and print each finding with its file and line.",
+            "Run it on the server's machine, as the server's user. A server may be running."
+        },
+        footer =
+                "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, 2 it would not start.",
         mixinStandardHelpOptions = true)
 final class CheckConfigCommand implements Callable<Integer> {
     @ParentCommand
@@ -37,35 +47,90 @@ final class CheckConfigCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FILE", description = "The configuration file.")
     private String file = "";
 
+    @Option(
+            names = "--config-only",
+            description =
+                    "Validate only the file and its plugins. Skip data directories, listen addresses, the session secret and the"
+                            + " JAAS section for clients.")
+    private boolean configOnly;
+
+    @Option(names = "--effective", description = "Also print each value in effect and its origin. Secrets are masked.")
+    private boolean effective;
+
     @Override
     public Integer call() {
         PrintWriter out = Console.require(spec).commandLine().getOut();
         Main tools = Console.require(main);
-        List<Problem> problems = new ArrayList<>(problems(file, tools));
-        if (Problem.errorsOf(problems).isEmpty()) {
-            addDataProblems(Place.parse(file, tools), tools, problems);
-        }
-        print(problems, out);
-        return Problem.errorsOf(problems).isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_INVALID;
-    }
-
-    static List<Problem> problems(String file, Main tools) {
         Config config = Config.read(List.of(file), tools.properties());
-        return Plugins.check(config, tools.pluginSource(), Surroundings.ofMachine("tool"));
+        StartupCheck check = configOnly
+                ? StartupCheck.ofConfiguration(config, tools.pluginSource())
+                : StartupCheck.onThisMachine(config, tools.pluginSource());
+        List<Problem> problems = new ArrayList<>(check.problems());
+        if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
+            compareStorages(new Place(file, config), tools, problems);
+        }
+        // The file name is an entry of every configuration that could be read.
+        if (effective && config.entry("config.file").isPresent()) {
+            Plugins.effectiveSettings(config, tools.pluginSource())
+                    .forEach(entry -> out.println(entry.key() + "=" + entry.shownValue() + "  # " + origin(entry)));
+        }
+        return report(problems, check.joinProblems(), out);
     }
 
-    /** Looks into stored data only where several storages have some: then a server may be about to serve the older. */
-    private static void addDataProblems(Place place, Main tools, List<Problem> problems) {
+    /** Returns the problems of the file and its plugins. */
+    static List<Problem> problems(String file, Main tools) {
+        return StartupCheck.ofConfiguration(Config.read(List.of(file), tools.properties()), tools.pluginSource())
+                .problems();
+    }
+
+    private static String origin(ConfigEntry entry) {
+        if (entry.origin() instanceof Origin.FileLine at) {
+            return at.file() + ":" + at.line();
+        }
+        if (entry.origin() instanceof Origin.SystemProperty property) {
+            return "-D" + property.name();
+        }
+        return entry.origin() instanceof Origin.Default ? "default" : "command line";
+    }
+
+    /** Opens stored data only if several storages have some, because the server refuses to serve the older. */
+    private static void compareStorages(Place place, Main tools, List<Problem> problems) {
         try {
-            boolean isAlone = place.directories().stream().noneMatch(Files::isDirectory)
-                    || comparison(place, tools).others().isEmpty();
-            if (!isAlone && place.holdsData(tools)) {
-                try (Place.Opened opened = place.open(tools)) {
-                    newerData(place, opened.storage(), tools).forEach(finding -> problems.add(Problem.error(finding)));
-                }
+            if (!place.directories().stream().allMatch(Files::isDirectory)
+                    || comparison(place, tools).others().isEmpty()) {
+                return;
+            }
+            if (isClientPortInUse(place.config())) {
+                problems.add(
+                        Problem.warning("several storages have data below dataDir. They were not compared, because the"
+                                + " client port is in use and a running server's files must not be opened."));
+                return;
+            }
+            if (!place.holdsData(tools)) {
+                problems.add(Problem.error("the storage " + place.storage() + " is empty, but "
+                        + String.join(" and ", comparison(place, tools).others().keySet())
+                        + " has data below dataDir. Choose that storage with plugin.storage, or convert the data"
+                        + " (bin/zkTool.sh convert)."));
+                return;
+            }
+            try (Place.Opened opened = place.open(tools)) {
+                newerData(place, opened.storage(), tools).forEach(finding -> problems.add(Problem.error(finding)));
             }
         } catch (IOException | StorageException e) {
-            problems.add(Problem.warning("what the storages below dataDir hold was not compared: " + e.getMessage()));
+            problems.add(Problem.warning("the storages below dataDir were not compared: " + e.getMessage()));
+        }
+    }
+
+    /** Apache ZooKeeper does not lock its files, so its port is the only sign that it is running. */
+    private static boolean isClientPortInUse(Config config) {
+        boolean plain = config.clientPort().isPresent();
+        int port = (plain ? config.clientPort() : config.secureClientPort()).orElse(0);
+        Optional<String> host = plain ? config.clientPortAddress() : config.secureClientPortAddress();
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(host.map(name -> new InetSocketAddress(name, port)).orElse(new InetSocketAddress(port)));
+            return false;
+        } catch (IOException inUse) {
+            return true;
         }
     }
 
@@ -82,15 +147,22 @@ final class CheckConfigCommand implements Callable<Integer> {
         return new StorageComparison(place.config(), tools.pluginSource(), Surroundings.ofMachine("tool"));
     }
 
-    static void print(List<Problem> problems, PrintWriter out) {
-        for (Problem problem : problems) {
-            out.println(problem.severity() + " " + problem.message());
-        }
+    private static int report(List<Problem> problems, List<String> joinProblems, PrintWriter out) {
+        problems.forEach(problem -> out.println(problem.severity() + " " + problem.message()));
+        joinProblems.forEach(problem -> out.println(Problem.Severity.WARNING + " " + problem));
         int errors = Problem.errorsOf(problems).size();
-        out.println(
-                errors == 0
-                        ? "a server would start with it"
-                        : "a server would not start: " + errors + (errors == 1 ? " error" : " errors"));
+        int exitCode;
+        if (errors > 0) {
+            out.println("a server would not start: " + errors + (errors == 1 ? " error" : " errors"));
+            exitCode = Main.EXIT_INVALID;
+        } else if (!joinProblems.isEmpty()) {
+            out.println("a server would start with it, but could not join its ensemble");
+            exitCode = Main.EXIT_FINDINGS;
+        } else {
+            out.println("a server would start with it");
+            exitCode = Main.EXIT_NORMAL;
+        }
         out.flush();
+        return exitCode;
     }
 }

@@ -72,6 +72,11 @@ final class Assembly {
             Map<Candidate, List<Setting>> settings = Plugins.declared(found, problems);
             if (isWhole()) {
                 checkKeys(settings, discovery.installed());
+                List<PluginName> names = new ArrayList<>();
+                for (Candidate each : found) {
+                    names.add(each.name());
+                }
+                PortConflicts.check(config, names, problems);
             }
             products.putAll(makeAll(settings));
             SchemeNames.check(products, problems);

@@ -71,18 +71,22 @@ final class PluginSettings implements Settings {
         if (!key.endsWith(".N") && !key.endsWith(".*")) {
             return config.entry(key);
         }
-        String prefix = key.substring(0, key.length() - 1);
-        String ending = key.endsWith("N") ? "[0-9]+" : ".+";
-        List<ConfigEntry> family = config.entries().stream()
-                .filter(entry -> entry.key().startsWith(prefix))
-                .filter(entry -> entry.key().substring(prefix.length()).matches(ending))
-                .toList();
+        List<ConfigEntry> family = family(config, key);
         if (family.isEmpty()) {
             return Optional.empty();
         }
         String lines =
                 family.stream().map(entry -> entry.key() + "=" + entry.value()).collect(Collectors.joining("\n"));
         return Optional.of(new ConfigEntry(key, lines, family.get(0).origin()));
+    }
+
+    private static List<ConfigEntry> family(Config config, String pattern) {
+        String prefix = pattern.substring(0, pattern.length() - 1);
+        String ending = pattern.endsWith("N") ? "[0-9]+" : ".+";
+        return config.entries().stream()
+                .filter(entry -> entry.key().startsWith(prefix))
+                .filter(entry -> entry.key().substring(prefix.length()).matches(ending))
+                .toList();
     }
 
     private List<String> keysOf(Setting setting) {
@@ -94,6 +98,26 @@ final class PluginSettings implements Settings {
 
     private String keyOf(String name) {
         return plugin.kind().word() + "." + plugin.id() + "." + name;
+    }
+
+    /** Returns each setting that has a value. A default is listed under the setting's standard key, if it has one. */
+    List<ConfigEntry> effective(List<Setting> settings) {
+        List<ConfigEntry> effective = new ArrayList<>();
+        for (Setting setting : settings) {
+            ConfigEntry entry = values.get(setting.name());
+            if (entry == null || entry.value().isEmpty()) {
+                continue;
+            }
+            if (entry.key().endsWith(".N") || entry.key().endsWith(".*")) {
+                effective.addAll(family(config, entry.key()));
+            } else if (entry.origin() instanceof Origin.Default) {
+                String key = setting.aliases().stream().findFirst().orElse(entry.key());
+                effective.add(new ConfigEntry(key, entry.value(), entry.origin()));
+            } else {
+                effective.add(new ConfigEntry(entry.key(), config.meaning(entry), entry.origin()));
+            }
+        }
+        return effective;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.zookit.kernel;
 
 import io.zookit.config.Config;
+import io.zookit.config.ConfigEntry;
+import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginKind;
@@ -27,6 +29,8 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,12 +88,54 @@ public final class Plugins {
      * @return everything wrong or remarkable about the configuration and the plugins it chooses
      */
     public static List<Problem> check(Config config, PluginSource source, Surroundings surroundings) {
+        return check(config, source, surroundings, plugins -> List.of());
+    }
+
+    /**
+     * Like {@link #check(Config, PluginSource, Surroundings)}, with additional checks.
+     *
+     * @param further called with the created plugins, but only if no error was found
+     */
+    public static List<Problem> check(
+            Config config, PluginSource source, Surroundings surroundings, Function<Plugins, List<Problem>> further) {
         Assembly assembly = new Assembly(config, surroundings, EnumSet.allOf(PluginKind.class));
         Plugins plugins = assembly.assemble(source);
         if (config.secureClientPort().isPresent()) {
             plugins.all(Transport.class).forEach(transport -> checkSecure(transport, assembly.problems()));
         }
+        if (Problem.errorsOf(assembly.problems()).isEmpty()) {
+            assembly.problems().addAll(further.apply(plugins));
+        }
         return List.copyOf(assembly.problems());
+    }
+
+    /**
+     * Returns the values in effect for the server and its chosen plugins, each with its origin. Secrets are included: display the values
+     * with {@link ConfigEntry#shownValue}. Problems are left to {@link #check}.
+     */
+    public static List<ConfigEntry> effectiveSettings(Config config, PluginSource source) {
+        List<Problem> reportedByCheck = new ArrayList<>();
+        Set<PluginName> chosen = Selection.of(config, reportedByCheck).chosen().keySet();
+        Discovery discovery = Discovery.find(source, chosen, reportedByCheck);
+        List<Candidate> found = chosen.stream()
+                .flatMap(name -> discovery.candidate(name).stream())
+                .toList();
+        Map<String, ConfigEntry> byKey = new LinkedHashMap<>();
+        config.effectiveEntries().forEach(entry -> byKey.put(entry.key(), entry));
+        for (PluginKind kind : PluginKind.values()) {
+            String key = "plugin." + kind.word();
+            String ids = found.stream()
+                    .filter(candidate -> candidate.name().kind() == kind)
+                    .map(candidate -> candidate.name().id())
+                    .collect(Collectors.joining(","));
+            Origin origin = config.entry(key).map(ConfigEntry::origin).orElse(new Origin.Default());
+            byKey.put(key, new ConfigEntry(key, ids, origin));
+        }
+        declared(found, reportedByCheck).forEach((candidate, settings) -> new PluginSettings(
+                        candidate.name(), settings, config, reportedByCheck)
+                .effective(settings)
+                .forEach(entry -> byKey.putIfAbsent(entry.key(), entry)));
+        return List.copyOf(byKey.values());
     }
 
     private static void checkSecure(Transport transport, List<Problem> problems) {

@@ -28,6 +28,9 @@ final class Selection {
             APACHE + "auth.SASLAuthenticationProvider", "sasl",
             APACHE + "auth.EnsembleAuthenticationProvider", "ensemble");
 
+    private static final String KEY_PROVIDER = APACHE + "auth.KeyAuthenticationProvider";
+    private static final String AUTH_GUIDE = "docs/writing-an-auth-plugin.md";
+
     private static final String METRICS_CLASS = "metricsProvider.className";
     /** Providers of Apache ZooKeeper that export nothing by themselves: {@code mntr} has the numbers anyway. */
     private static final String METRICS_WITHIN = "org.apache.zookeeper.metrics.impl.";
@@ -168,16 +171,28 @@ final class Selection {
         }
     }
 
-    /** A scheme that is not there admits no client, so a server may start without it, as Apache's does. */
+    /**
+     * A custom class can replace any built-in scheme and be stricter than it, so ignoring the class could admit clients that it rejects.
+     * A missing scheme admits nobody, so the server may start without one of Apache ZooKeeper's own.
+     */
     private void chooseAuthClass(ConfigEntry provider) {
         String id = AUTH_CLASSES.get(provider.value());
-        if (id == null) {
+        if (id != null) {
+            chosen.putIfAbsent(new PluginName(PluginKind.AUTH, id), provider);
+        } else if (provider.value().isEmpty()) {
+            problems.add(Problem.warning(provider, "names no class and has no effect. Remove the line."));
+        } else if (provider.value().equals(KEY_PROVIDER)) {
             problems.add(Problem.warning(
                     provider,
-                    "authentication is not loaded by class name, so no client can authenticate by it. Install a plugin for the scheme"
-                            + " and add its id to plugin.auth."));
+                    "there is no plugin for the scheme key, so no client can authenticate by it. See " + AUTH_GUIDE
+                            + "."));
         } else {
-            chosen.putIfAbsent(new PluginName(PluginKind.AUTH, id), provider);
+            problems.add(Problem.error(
+                    provider,
+                    "authentication classes are not loaded, and ignoring this one could admit clients that it rejects."
+                            + " Port it to a plugin (" + AUTH_GUIDE
+                            + "), add the plugin's id to plugin.auth, and remove"
+                            + " this authProvider setting."));
         }
     }
 

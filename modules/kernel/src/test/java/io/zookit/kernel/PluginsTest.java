@@ -237,17 +237,30 @@ class PluginsTest {
     void aSchemeChosenByAClassThatIsNotThereAdmitsNobodyAndIsSaid() {
         assertEquals(
                 List.of(
-                        "authProvider.1=com.example.Auth: authentication is not loaded by class name, so no client can authenticate by it."
-                                + " Install a plugin for the scheme and add its id to plugin.auth.",
+                        "authProvider.1=org.apache.zookeeper.server.auth.KeyAuthenticationProvider: there is no plugin for the scheme"
+                                + " key, so no client can authenticate by it. See docs/writing-an-auth-plugin.md.",
                         "authProvider.2=org.apache.zookeeper.server.auth.SASLAuthenticationProvider: there is no plugin auth/sasl, so"
                                 + " no client can authenticate by it. Add its jar to the application."),
                 warnings(
                         config(
                                 "authProvider.1",
-                                "com.example.Auth",
+                                "org.apache.zookeeper.server.auth.KeyAuthenticationProvider",
                                 "authProvider.2",
                                 "org.apache.zookeeper.server.auth.SASLAuthenticationProvider"),
                         source()));
+    }
+
+    /** Under any key, such a class may replace a built-in scheme with a stricter one. */
+    @Test
+    void aCustomAuthenticationClassStopsStartup() {
+        for (String key : List.of("authProvider.x509", "authProvider.1", "authProvider.sasl")) {
+            for (String name : List.of("com.example.Strict", "org.apache.zookeeper.server.auth.StrictProvider")) {
+                List<String> failures = failures(config(key, name), source());
+                assertEquals(1, failures.size(), failures::toString);
+                assertTrue(failures.get(0).startsWith(key + "=" + name + ": "), failures::toString);
+                assertTrue(failures.get(0).contains("docs/writing-an-auth-plugin.md"), failures::toString);
+            }
+        }
     }
 
     @Test

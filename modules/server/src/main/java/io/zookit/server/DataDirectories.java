@@ -6,6 +6,7 @@ import io.zookit.kernel.StoredData;
 import io.zookit.spi.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -25,27 +26,65 @@ final class DataDirectories {
     private DataDirectories() {}
 
     /**
-     * Makes sure that the directories are there and writable. With {@code datadir.autocreate=false} a server does not begin without data
-     * either: an empty directory is more often a volume that is not mounted than a new server.
+     * Validates the directories and creates missing ones.
      *
-     * @throws DataDirectoryException when they are not
+     * @throws DataDirectoryException if one cannot be used
      */
     static void prepare(Config config) {
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
-            if (!Files.isDirectory(directory)) {
-                create(directory, config.dataDirAutocreate());
+            if (!Files.isDirectory(directory) && config.dataDirAutocreate()) {
+                create(directory);
             }
-            if (!Files.isWritable(directory)) {
-                throw new DataDirectoryException(directory.toAbsolutePath()
-                        + " is not writable by this user. Change its owner or mode, or set dataDir.");
-            }
-            if (!config.dataDirAutocreate() && keepsFiles(config) && !holdsFolders(directory)) {
-                throw new DataDirectoryException(directory.toAbsolutePath()
-                        + " has no folder of a storage in it, as if its volume were not mounted, and datadir.autocreate=false."
-                        + " Mount it, or correct dataDir; for a new server run bin/zkServer-initialize.sh, or start once without"
-                        + " datadir.autocreate=false.");
+            validate(config, directory);
+        }
+    }
+
+    /**
+     * Validates the directories like {@link #prepare}, but creates nothing.
+     *
+     * @throws DataDirectoryException if one cannot be used
+     */
+    static void validate(Config config) {
+        for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
+            if (!Files.isDirectory(directory) && config.dataDirAutocreate()) {
+                validateCreatable(directory);
+            } else {
+                validate(config, directory);
             }
         }
+    }
+
+    /** With {@code datadir.autocreate=false}, an empty directory is more likely an unmounted volume than a new server. */
+    private static void validate(Config config, Path directory) {
+        if (!Files.isDirectory(directory)) {
+            throw new DataDirectoryException(directory.toAbsolutePath()
+                    + " does not exist, and datadir.autocreate=false. Create it, or correct dataDir.");
+        }
+        if (!Files.isWritable(directory)) {
+            throw new DataDirectoryException(directory.toAbsolutePath()
+                    + " is not writable by this user. Change its owner or mode, or set dataDir.");
+        }
+        if (!config.dataDirAutocreate() && keepsFiles(config) && !holdsFolders(directory)) {
+            throw new DataDirectoryException(directory.toAbsolutePath()
+                    + " has no folder of a storage in it, as if its volume were not mounted, and datadir.autocreate=false."
+                    + " Mount it, or correct dataDir; for a new server run bin/zkServer-initialize.sh, or start once without"
+                    + " datadir.autocreate=false.");
+        }
+    }
+
+    private static void validateCreatable(Path directory) {
+        Path existing = directory.toAbsolutePath();
+        while (existing != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        if (existing != null && !(Files.isDirectory(existing) && Files.isWritable(existing))) {
+            throw notCreatable(directory, existing + " is not a directory that this user can write to");
+        }
+    }
+
+    private static DataDirectoryException notCreatable(Path directory, String reason) {
+        return new DataDirectoryException(directory.toAbsolutePath() + " cannot be created: " + reason
+                + ". Correct dataDir, or its parent's mode.");
     }
 
     private static boolean keepsFiles(Config config) {
@@ -64,16 +103,11 @@ final class DataDirectories {
         }
     }
 
-    private static void create(Path directory, boolean allowed) {
-        if (!allowed) {
-            throw new DataDirectoryException(directory.toAbsolutePath()
-                    + " does not exist, and datadir.autocreate=false. Create it, or correct dataDir.");
-        }
+    private static void create(Path directory) {
         try {
             Files.createDirectories(directory);
         } catch (IOException failure) {
-            throw new DataDirectoryException(directory.toAbsolutePath() + " cannot be created: " + failure
-                    + ". Correct dataDir, or its parent's mode.");
+            throw notCreatable(directory, failure.toString());
         }
     }
 
@@ -89,7 +123,7 @@ final class DataDirectories {
                 storage.log().lastZxid() != 0 || !storage.snapshots().zxids().isEmpty();
         try {
             if (!ownData) {
-                refuseAnyData(config, storage);
+                refuseAnyData(config, storage.location());
                 return;
             }
             List<String> newer = comparison.newerThan(storage);
@@ -103,10 +137,15 @@ final class DataDirectories {
         }
     }
 
-    private static void refuseAnyData(Config config, Storage storage) throws IOException {
+    /**
+     * Rejects the data of any other storage. For a chosen storage that is empty.
+     *
+     * @param location of the chosen storage
+     */
+    static void refuseAnyData(Config config, String location) throws IOException {
         String own = StorageComparison.storage(config);
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
-            for (StoredData foreign : StoredData.in(directory)) {
+            for (StoredData foreign : Files.isDirectory(directory) ? StoredData.in(directory) : List.<StoredData>of()) {
                 if (foreign.storage().equals(own)) {
                     // A storage may begin with an empty file.
                     continue;
@@ -117,7 +156,7 @@ final class DataDirectories {
                                         ? "an Apache ZooKeeper server"
                                         : "another storage")
                                 + ", and "
-                                + storage.location()
+                                + location
                                 + " holds none of ours. Starting would serve an empty tree, so this server does not start."
                                 + " Either choose the storage that reads it (plugin.storage=files for Apache's),"
                                 + " or convert it (bin/zkTool.sh convert), or point dataDir to another directory to start empty.");

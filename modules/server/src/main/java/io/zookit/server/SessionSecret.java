@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,11 +37,24 @@ final class SessionSecret {
      * @throws StartException when the configured file does not hold a secret, or is not used in a way there is
      */
     static SessionPasswords passwords(Config config, ValueStore values) {
-        boolean ensemble = config.mode() == Mode.QUORUM;
-        String file = config.text(KEY).orElse("");
-        if (file.isEmpty()) {
-            return ensemble ? compatible() : SessionPasswords.keyed(drawn(values));
+        Optional<SessionPasswords> configured = configured(config);
+        if (configured.isPresent()) {
+            return configured.get();
         }
+        return config.mode() == Mode.QUORUM ? compatible() : SessionPasswords.keyed(drawn(values));
+    }
+
+    /**
+     * Reads the secret file, if one is configured.
+     *
+     * @throws StartException if the file or {@code session.secretUse} is invalid
+     */
+    static Optional<SessionPasswords> configured(Config config) {
+        String file = config.text(KEY).orElse("");
+        return file.isEmpty() ? Optional.empty() : Optional.of(fromFile(config, file));
+    }
+
+    private static SessionPasswords fromFile(Config config, String file) {
         SessionPasswords keyed = SessionPasswords.keyed(written(Path.of(file)));
         String use = config.text(USE_KEY).orElse("");
         return switch (use) {

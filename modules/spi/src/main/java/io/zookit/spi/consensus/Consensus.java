@@ -1,6 +1,7 @@
 package io.zookit.spi.consensus;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Decides when a transaction counts. It drives the {@link Replica} of its server: it tells the role, has transactions logged and
@@ -43,6 +44,14 @@ public interface Consensus extends AutoCloseable {
 
     /** The word after {@code Mode:} in the answer to {@code srvr}, such as {@code standalone} or {@code leader}. Any thread. */
     String mode();
+
+    /**
+     * Returns the reasons, visible in this server's configuration, why other members will probably reject it. Each is one line that
+     * names the fix. They do not stop startup; {@code check-config} reports them. Called before {@link #start}.
+     */
+    default List<String> joinProblems() {
+        return List.of();
+    }
 
     /** Stops taking part. Idempotent. */
     @Override

@@ -63,13 +63,6 @@ final class PeerGate {
     static PeerGate of(PluginContext context, MemberPlaces places, int answerMillis) {
         GateSettings settings = GateSettings.read(context.settings());
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
-        List<String> own = places.ownHosts();
-        if (tls != null && !own.isEmpty() && !tls.isFor(own)) {
-            LOG.warn(
-                    "the certificate in ssl.quorum.keyStore.location is not for {}, where the server lines say this server is: others will"
-                            + " refuse it. Issue one with that name",
-                    String.join(", ", own));
-        }
         return new PeerGate(
                 settings,
                 places,
@@ -79,10 +72,16 @@ final class PeerGate {
                 new ConnectionFailures(context.clock()::monotonicNanos));
     }
 
+    /** Returns why other members will reject this server's certificate; empty if they will accept it. */
+    Optional<String> nameMismatch() {
+        return tls == null ? Optional.empty() : tls.nameMismatch(places.ownHosts());
+    }
+
     /** Begins to look at the files, which may change. */
     void start(PeerThreads threads) {
         PeerTls files = tls;
         if (files != null) {
+            nameMismatch().ifPresent(LOG::warn);
             threads.start("key-files", () -> watch(files));
         }
     }

@@ -91,6 +91,11 @@ final class ZabConsensus implements EnsembleConsensus {
         listen(reason -> member.submit(node -> node.failed(reason)));
     }
 
+    @Override
+    public List<String> joinProblems() {
+        return gate.nameMismatch().stream().toList();
+    }
+
     private void listen(Consumer<String> failed) {
         listeners.listen("election", Member.Address::electionPort, elections::accepted, failed);
         listeners.listen("quorum", Member.Address::quorumPort, quorum::accepted, failed);

@@ -1,0 +1,94 @@
+package io.zookit.assembly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code zkTool.sh check-config} with the distribution's plugins. */
+@Timeout(120)
+class CheckConfigIT {
+    @TempDir
+    Path directory = Path.of("");
+
+    private String check(int exitCode, List<String> lines, String... options) throws Exception {
+        List<String> all = new ArrayList<>(List.of("dataDir=" + directory.resolve("data")));
+        all.addAll(lines);
+        List<String> command = new ArrayList<>(List.of(
+                Distribution.built().directory().resolve("bin/zkTool.sh").toString(),
+                "check-config",
+                Files.write(directory.resolve("zoo.cfg"), all).toString()));
+        command.addAll(List.of(options));
+        try (Running tool = Running.start(directory, Map.of("JVMFLAGS", "-Dzookeeper.snapCount=77"), command)) {
+            assertEquals(exitCode, tool.exitCode(), tool.text());
+            return tool.text();
+        }
+    }
+
+    @Test
+    void effectiveValuesHaveTheirOriginAndNoSecret() throws Exception {
+        String text = check(
+                0,
+                List.of("tickTime=100", "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU="),
+                "--effective");
+        for (String line : List.of(
+                "tickTime=100  # zoo.cfg:2",
+                "minSessionTimeout=200  # default",
+                "snapCount=77  # -Dzookeeper.snapCount",
+                "plugin.storage=mapdb  # default",
+                "admin.serverPort=8080  # default",
+                "DigestAuthenticationProvider.superDigest=***  # zoo.cfg:3")) {
+            assertTrue(text.lines().anyMatch(line::equals), line + " in\n" + text);
+        }
+        assertFalse(text.contains("InIHSb7"), text);
+    }
+
+    @Test
+    void aCertificateThatTheOtherMembersWillRejectIsFound() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("myid"), "1");
+        Keys keys = new Keys(directory.resolve("keys"));
+        List<String> lines = new ArrayList<>(List.of(keys.linesForMembers(keys.issue("member"))));
+        lines.addAll(List.of("sslQuorum=true", "initLimit=5", "syncLimit=2", "standaloneEnabled=false"));
+        lines.add("server.1=zk1:2888:3888");
+        String text = check(1, lines);
+        assertTrue(text.contains("is for localhost, 127.0.0.1, but this server's line names zk1"), text);
+        lines.set(lines.size() - 1, "server.1=localhost:2888:3888");
+        check(0, lines);
+    }
+
+    @Test
+    void anInvalidJaasFileIsFound() throws Exception {
+        Path jaas = Files.writeString(directory.resolve("jaas.conf"), "Server { missing.Flag };");
+        String text = check(2, List.of("java.security.auth.login.config=" + jaas));
+        assertTrue(text.contains("is no JAAS file"), text);
+    }
+
+    /** Opening a storage would truncate the write that the running server has in progress. */
+    @Test
+    void theFilesOfARunningServerAreNotOpened() throws Exception {
+        Path log = Files.createDirectories(directory.resolve("data/version-2")).resolve("log.1");
+        Files.writeString(log, "ZK");
+        Files.createFile(
+                Files.createDirectories(directory.resolve("data/mapdb-1")).resolve("log.1"));
+        try (ServerSocket running = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String text = check(
+                    0,
+                    List.of(
+                            "plugin.storage=files",
+                            "clientPortAddress=" + running.getInetAddress().getHostAddress(),
+                            "clientPort=" + running.getLocalPort()));
+            assertTrue(text.contains("They were not compared"), text);
+        }
+        assertEquals("ZK", Files.readString(log));
+    }
+}
