@@ -125,7 +125,13 @@ class TakeoverIT {
         }
     }
 
-    private String exchange(String... options) throws Exception {
+    /** The option that checks the named configuration file of each member. */
+    private String check(String file) {
+        return "--check-zookit=\"%s\" check-config \"$ZK_PORT/%s\""
+                .formatted(DISTRIBUTION.directory().resolve("bin/zkTool.sh"), file);
+    }
+
+    private String exchange(int exitCode, String... options) throws Exception {
         List<String> all = new ArrayList<>(List.of("--yes", "--patience", "60"));
         for (String kind : List.of("apache", "zookit")) {
             for (String verb : List.of("start", "stop")) {
@@ -133,7 +139,7 @@ class TakeoverIT {
             }
         }
         all.addAll(List.of(options));
-        return takeover(0, all.toArray(String[]::new));
+        return takeover(exitCode, all.toArray(String[]::new));
     }
 
     @Test
@@ -159,14 +165,18 @@ class TakeoverIT {
         String unnamed = takeover(1, List.of("127.0.0.1:" + ports.get(0), "127.0.0.1:" + ports.get(2)));
         assertTrue(unnamed.contains("Add where clients connect to server.2=127.0.0.1:"), unnamed);
 
+        String refused = exchange(1, check("zoo.cfg"));
+        assertTrue(refused.contains("plugin.storage=files") && refused.contains("No member was stopped"), refused);
+        assertEquals(Set.of("apache"), versions());
+
         AtomicInteger written = new AtomicInteger();
         Thread writer = new Thread(() -> write(clients.get(0), written), "writer");
         writer.start();
         try {
-            exchange();
+            exchange(0, check("zookit.cfg"));
             assertEquals(Set.of("zookit"), versions());
             assertAllAreThere();
-            exchange("--back");
+            exchange(0, "--back");
             assertEquals(Set.of("apache"), versions());
             assertAllAreThere();
         } finally {

@@ -25,6 +25,7 @@ public final class Main {
     private static final int EXIT_NOT_DONE = 1;
     private static final int EXIT_INVALID = 2;
     private static final int PATIENCE_SECONDS = 300;
+    private static final String CHECK_OPTION = "--check-zookit";
 
     /** The options for commands, with what each is for. */
     private static final Map<String, Purpose> COMMANDS = Map.of(
@@ -67,16 +68,28 @@ public final class Main {
                 commands.put(purpose, parsed.matchedOptionValue(option, ""));
             }
         });
+        int exchangeCommands = commands.size();
+        boolean checks = parsed.hasMatchedOption(CHECK_OPTION);
+        if (checks) {
+            commands.put(new Purpose(Action.CHECK, Kind.ZOOKIT), parsed.matchedOptionValue(CHECK_OPTION, ""));
+        }
         boolean asks = !parsed.hasMatchedOption("--yes");
         long patienceMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", PATIENCE_SECONDS));
         Site site = new LiveSite(commands, patienceMillis, output, asks ? Optional.of(input) : Optional.empty());
         Takeover takeover = new Takeover(places, site, patienceMillis);
         Kind target = parsed.hasMatchedOption("--back") ? Kind.APACHE : Kind.ZOOKIT;
-        boolean canExchange = commands.size() == COMMANDS.size();
+        boolean canExchange = exchangeCommands == COMMANDS.size();
         if (!takeover.plan(target) && !(canExchange && takeover.startMissing() && takeover.plan(target))) {
             return EXIT_NOT_DONE;
         }
-        if (commands.isEmpty()) {
+        if (target == Kind.ZOOKIT && checks && !takeover.checkConfigurations()) {
+            return EXIT_NOT_DONE;
+        }
+        if (target == Kind.ZOOKIT && !checks) {
+            site.say("Warning: the members' configurations were not checked. Add " + CHECK_OPTION
+                    + " with a command that runs zkTool.sh check-config on each member.");
+        }
+        if (exchangeCommands == 0) {
             site.say(
                     "Nothing was changed. With the commands that stop and start your servers this command does it: --help.");
             return EXIT_NORMAL;
@@ -110,6 +123,10 @@ public final class Main {
                 .paramLabel("HOST:PORT,...")
                 .description("Where clients connect to each member, observers too.")
                 .build());
+        command.addOption(
+                text(
+                        CHECK_OPTION,
+                        "Runs zkTool.sh check-config on a member. It must succeed for all members before the first one is stopped."));
         command.addOption(text("--stop-apache", "Stops a member of Apache ZooKeeper."));
         command.addOption(text("--start-zookit", "Starts a server of Zookit in its place, with its data."));
         command.addOption(text("--stop-zookit", "Stops it again, for the way back."));

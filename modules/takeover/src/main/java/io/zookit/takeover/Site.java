@@ -14,7 +14,7 @@ interface Site {
     /** Asks a member who the members are; nothing when it does not tell. */
     Optional<Membership> members(Place place);
 
-    /** Runs the operator's command that stops or starts a server of a kind at a place, and returns its exit code. */
+    /** Runs the operator's command that checks, stops or starts a server of a kind at a place, and returns its exit code. */
     int run(Action action, Kind kind, Place place);
 
     /** Tells the operator something. */
@@ -31,6 +31,8 @@ interface Site {
 
     /** What is done to a server. */
     enum Action {
+        /** Validates the configuration without affecting the running server. */
+        CHECK,
         STOP,
         START
     }

@@ -1,6 +1,7 @@
 package io.zookit.takeover;
 
 import io.zookit.takeover.Site.Action;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,27 @@ final class Takeover {
                                 + " serve during each step.")
                 + " When the leader is exchanged, another member leads.");
         return true;
+    }
+
+    /**
+     * Runs the check command for every member that is to become a Zookit server.
+     *
+     * @return whether all checks passed
+     */
+    boolean checkConfigurations() {
+        List<String> failed = new ArrayList<>();
+        for (Place place : look().toBecome(Kind.ZOOKIT)) {
+            site.say("Checking the configuration of " + place + ".");
+            int code = site.run(Action.CHECK, Kind.ZOOKIT, place);
+            if (code != 0) {
+                failed.add(place + " (exit code " + code + ")");
+            }
+        }
+        if (!failed.isEmpty()) {
+            site.say("The check failed for " + String.join(", ", failed)
+                    + ". No member was stopped. Fix the findings above and run this command again.");
+        }
+        return failed.isEmpty();
     }
 
     private static boolean hasGroups(Optional<Membership> told) {

@@ -103,6 +103,9 @@ final class PaperSite implements Site {
     @Override
     public int run(Action action, Kind kind, Place place) {
         done.add(action + " " + kind + " " + place.host());
+        if (action == Action.CHECK) {
+            return broken.contains(place) ? 2 : 0;
+        }
         if (kind == Kind.ZOOKIT && stubborn.contains(place)) {
             running.put(place, kind);
             return 1;

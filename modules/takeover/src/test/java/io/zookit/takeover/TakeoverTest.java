@@ -36,6 +36,15 @@ class TakeoverTest {
     }
 
     @Test
+    void everyConfigurationIsCheckedAndEveryFailureIsNamed() {
+        assertTrue(takeover.checkConfigurations());
+        assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), site.done);
+        site.broken.addAll(List.of(Place.parse("a"), Place.parse("b")));
+        assertFalse(takeover.checkConfigurations());
+        assertTrue(said().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), said());
+    }
+
+    @Test
     void observersAreExchangedFirst() {
         PaperSite four = new PaperSite(Kind.APACHE, "a", "b", "c", "d").observer("d");
         assertTrue(new Takeover(four.places(), four, PATIENCE_MILLIS).run(Kind.ZOOKIT));
