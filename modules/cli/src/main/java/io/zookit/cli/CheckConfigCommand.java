@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,6 +39,10 @@ import picocli.CommandLine.Spec;
                 "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, 2 it would not start.",
         mixinStandardHelpOptions = true)
 final class CheckConfigCommand implements Callable<Integer> {
+    /** A password inside another value, such as a database URL. */
+    private static final Pattern EMBEDDED_CREDENTIALS =
+            Pattern.compile("(?i)(password|pwd|secret|token)=|://[^/@:]*:[^/@]*@");
+
     @ParentCommand
     private @Nullable Main main;
 
@@ -72,7 +77,7 @@ final class CheckConfigCommand implements Callable<Integer> {
         // The file name is an entry of every configuration that could be read.
         if (effective && config.entry("config.file").isPresent()) {
             Plugins.effectiveSettings(config, tools.pluginSource())
-                    .forEach(entry -> out.println(entry.key() + "=" + entry.shownValue() + "  # " + origin(entry)));
+                    .forEach(entry -> out.println(entry.key() + "=" + masked(entry) + "  # " + origin(entry)));
         }
         return report(problems, check.joinProblems(), out);
     }
@@ -81,6 +86,10 @@ final class CheckConfigCommand implements Callable<Integer> {
     static List<Problem> problems(String file, Main tools) {
         return StartupCheck.ofConfiguration(Config.read(List.of(file), tools.properties()), tools.pluginSource())
                 .problems();
+    }
+
+    static String masked(ConfigEntry entry) {
+        return EMBEDDED_CREDENTIALS.matcher(entry.shownValue()).find() ? "***" : entry.shownValue();
     }
 
     private static String origin(ConfigEntry entry) {

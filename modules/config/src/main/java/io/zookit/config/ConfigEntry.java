@@ -63,7 +63,7 @@ public record ConfigEntry(String key, String value, Origin origin) {
     private static boolean isNameOfSecret(String key) {
         String name = key.toLowerCase(Locale.ROOT);
         return (name.contains("password") && !name.endsWith("passwordpath"))
-                || (name.contains("secret") && !name.endsWith("file"))
+                || (name.contains("secret") && !name.endsWith("file") && !name.equals("session.secretuse"))
                 // A digest id is a hash that tells of a short password, and by mistake it is the password itself.
                 || name.endsWith("superdigest")
                 || name.endsWith("console.users")
