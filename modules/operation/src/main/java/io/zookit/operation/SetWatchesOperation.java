@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets again, after a reconnect, the watches a client had elsewhere, and tells at once of what it missed. The events leave before
- * the reply; as one step under the ownership of the state, nothing can happen in between.
+ * Restores a client's watches after a reconnect, and sends the events that it has missed before the response. Like a live event, a missed event
+ * needs READ permission on the znode, and consumes the watch either way. A deleted znode has no ACL to check, and {@code exists} reveals its absence
+ * to everyone.
  */
 final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.SetWatches> {
     private static final long MISSED = -1;
@@ -89,7 +90,9 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
             Optional<WatchEventType> missed =
                     kind.missed(node != null, node == null ? 0 : node.mzxid(), node == null ? 0 : node.pzxid(), since);
             if (missed.isPresent()) {
-                context.caller().event(missed.get(), path, MISSED);
+                if (node == null || context.mayRead(path, node) == ErrorCode.OK) {
+                    context.caller().event(missed.get(), path, MISSED);
+                }
             } else if (context.limits().mayWatchAgain(context.watches(), path, kind.type(), context.caller())
                     == ErrorCode.OK) {
                 kind.register(context.watches(), path, context.caller());

@@ -8,10 +8,13 @@ import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.server.RawClient.Frame;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.Xid;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -189,5 +192,54 @@ class AccessTest {
         assertEquals(0, alice.setData("/w", "new", -1).error());
         stranger.request(OpCode.PING, writer -> {});
         assertEquals(-2, stranger.read().xid(), "no event comes before the answer to the ping");
+    }
+
+    @Test
+    void missedEventsAreHiddenFromThoseWhoMayNotRead() {
+        create(alice, "/vault", new Acl(Permissions.ALL, ALICE));
+        create(alice, "/vault/key", new Acl(Permissions.ALL, ALICE));
+
+        assertEquals(List.of("/gone"), missedEvents(stranger));
+        assertEquals(List.of("/vault/key", "/gone", "/vault/key", "/vault"), missedEvents(alice));
+    }
+
+    /** Restores a data, an exists and a child watch as of zxid 0, and returns the paths of the events. */
+    private static List<String> missedEvents(RawClient client) {
+        client.request(OpCode.SET_WATCHES, writer -> {
+            writer.writeLong(0);
+            writer.writeStrings(List.of("/vault/key", "/gone"));
+            writer.writeStrings(List.of("/vault/key"));
+            writer.writeStrings(List.of("/vault"));
+        });
+        List<String> paths = new ArrayList<>();
+        for (Frame frame = client.read(); frame.xid() == Xid.NOTIFICATION; frame = client.read()) {
+            JuteReader event = frame.reader();
+            event.readInt();
+            event.readInt();
+            paths.add(event.readString());
+        }
+        return paths;
+    }
+
+    @Test
+    void credentialsDoNotApplyToEarlierRequests() {
+        create(alice, "/private", new Acl(Permissions.ALL, ALICE));
+        create(alice, "/open", new Acl(Permissions.ALL, Id.ANYONE));
+
+        // The read waits behind the write, and the credentials arrive meanwhile.
+        int write = stranger.request(OpCode.SET_DATA, writer -> {
+            writer.writeString("/open");
+            writer.writeBuffer(new byte[0]);
+            writer.writeInt(-1);
+        });
+        stranger.request(OpCode.GET_DATA, writer -> {
+            writer.writeString("/private");
+            writer.writeBoolean(false);
+        });
+
+        assertEquals(write, authenticate(stranger, "alice:secret").xid());
+        assertEquals(NO_AUTH, stranger.read().error());
+        assertEquals(Xid.AUTH, stranger.read().xid());
+        assertEquals(0, stranger.getData("/private", false).error());
     }
 }

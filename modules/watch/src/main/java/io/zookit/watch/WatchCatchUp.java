@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * What happens to a watch that a client brings along to a new connection (client protocol, setWatches and setWatches2): either it
  * fired while the client was away, or it is registered again. To be done in one step with respect to changes of the tree, else an
- * event is lost or comes twice. No ACL is checked for these events.
+ * event is lost or comes twice. The caller checks the ACL.
  */
 public enum WatchCatchUp {
     /** Set by getData, or by exists on a znode that was there. */
