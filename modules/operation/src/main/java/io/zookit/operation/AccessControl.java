@@ -3,10 +3,12 @@ package io.zookit.operation;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.spi.auth.AuthScheme;
+import io.zookit.tree.AclOrder;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +85,11 @@ public final class AccessControl {
         }
         // Duplicates are dropped from the wish, not from what it comes to (client protocol).
         List<Acl> completed = new ArrayList<>();
-        for (Acl entry : new LinkedHashSet<>(wished)) {
+        Set<Acl> seen = new TreeSet<>(AclOrder::compare);
+        for (Acl entry : wished) {
+            if (!seen.add(entry)) {
+                continue;
+            }
             List<Acl> replacement = complete(entry, identities);
             if (replacement.isEmpty()) {
                 return null;

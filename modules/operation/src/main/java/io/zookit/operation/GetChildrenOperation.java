@@ -9,8 +9,6 @@ import io.zookit.wire.JuteWriter;
 
 /** The names of a znode's children, in no order: getChildren, and getChildren2 with the stat. */
 final class GetChildrenOperation implements ReadOperation<PathRequest> {
-    /** Length and text of a name as they often are. */
-    private static final long NAME_BYTES = 32;
 
     private final OpCode code;
 
@@ -54,6 +52,6 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
     @Override
     public long answerBytes(PathRequest request, ReadContext context) {
         Znode node = context.find(request.path());
-        return node == null ? 0 : NAME_BYTES * node.childCount();
+        return node == null ? 0 : (long) Integer.BYTES * node.childCount() + node.childNameBytes();
     }
 }

@@ -5,13 +5,12 @@ import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The paths of the caller's own ephemerals that begin with a text. */
 final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
-    /** Length and text of a path as they often are. */
-    private static final long PATH_BYTES = 64;
 
     @Override
     public OpCode code() {
@@ -41,8 +40,11 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
 
     @Override
     public long answerBytes(NameRequest request, ReadContext context) {
-        return PATH_BYTES
-                * context.tree().ephemerals(context.caller().sessionId()).size();
+        long bytes = 0;
+        for (String path : context.tree().ephemerals(context.caller().sessionId())) {
+            bytes += Integer.BYTES + path.getBytes(StandardCharsets.UTF_8).length;
+        }
+        return bytes;
     }
 
     private static boolean isBlankOrRoot(String trimmed) {

@@ -64,6 +64,15 @@ class AccessControlTest {
         assertNull(access.complete(List.of(new Acl(1, new Id("world", "nobody"))), List.of()));
     }
 
+    @Test
+    void entriesWithCollidingHashCodesKeepTheirOrder() {
+        Acl first = new Acl(Permissions.READ, new Id("name", "BB"));
+        Acl second = new Acl(Permissions.READ, new Id("name", "Aa"));
+        assertEquals(first.hashCode(), second.hashCode());
+
+        assertEquals(List.of(first, second), access.complete(List.of(first, second, first), List.of()));
+    }
+
     /** Proves nothing itself; matches equal names. */
     private static final class NameScheme implements AuthScheme {
         @Override

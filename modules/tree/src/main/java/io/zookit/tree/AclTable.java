@@ -1,14 +1,14 @@
 package io.zookit.tree;
 
 import io.zookit.model.Acl;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one copy of every ACL in use: a million znodes mostly share a handful. By value, never by a number of our own. */
 final class AclTable {
-    private final Map<List<Acl>, SharedAcl> byValue = new HashMap<>();
+    private final Map<List<Acl>, SharedAcl> byValue = new TreeMap<>(AclOrder::compareLists);
 
     /** Znodes are created in runs with the same list: comparing with the last one saves the lookup. */
     private @Nullable SharedAcl last;

@@ -25,6 +25,12 @@ final class ChildTable {
 
     private int depth;
     private int size;
+    private long nameBytes;
+
+    /** Returns the total length of the children's names in UTF-8. */
+    long nameBytes() {
+        return nameBytes;
+    }
 
     int size() {
         return size;
@@ -86,6 +92,7 @@ final class ChildTable {
         }
         page.add(child, hash);
         size++;
+        nameBytes += child.nameLength();
     }
 
     /** Takes a child out that is there, whose name has that hash. */
@@ -93,6 +100,7 @@ final class ChildTable {
         ChildPage page = page(hash);
         page.remove(child, hash);
         size--;
+        nameBytes -= child.nameLength();
         if (mayShrink) {
             while (page.depth > 0 && merge(hash, page)) {
                 page = page(hash);

@@ -22,6 +22,9 @@ public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> other
     /** Nothing said. */
     public static final long NONE = -1;
 
+    /** The four numbers that ZooKeeper defines take at most 130 bytes. */
+    private static final int TEXT_BYTES_MAX = 512;
+
     private static final String COUNT = "count";
     private static final String BYTES = "bytes";
     private static final String COUNT_HARD_LIMIT = "countHardLimit";
@@ -37,11 +40,18 @@ public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> other
         return new QuotaNumbers(count, bytes, Collections.emptySortedMap());
     }
 
-    /** The numbers in a znode. What cannot be read as a number counts as missing: every client with the permission may write there. */
+    /**
+     * Parses the data of a znode. Any client with the permission can write there, and it is parsed for every write below the quota. So a malformed
+     * number counts as missing, and parts that end after {@link #TEXT_BYTES_MAX} are ignored.
+     */
     static QuotaNumbers of(PendingZnode node) {
-        return node.dataLength() <= 0
-                ? of(NONE, NONE)
-                : parse(new String(node.content(), node.dataOffset(), node.dataLength(), StandardCharsets.UTF_8));
+        if (node.dataLength() <= 0) {
+            return of(NONE, NONE);
+        }
+        boolean tooLong = node.dataLength() > TEXT_BYTES_MAX;
+        int length = tooLong ? TEXT_BYTES_MAX : node.dataLength();
+        String text = new String(node.content(), node.dataOffset(), length, StandardCharsets.UTF_8);
+        return parse(tooLong ? text.substring(0, Math.max(text.lastIndexOf(','), text.lastIndexOf(';')) + 1) : text);
     }
 
     /**

@@ -132,7 +132,7 @@ public final class Znode implements PendingZnode {
         return offset + 1;
     }
 
-    private int nameLength() {
+    int nameLength() {
         int length = 0;
         int shift = 0;
         int offset = 0;
@@ -276,6 +276,12 @@ public final class Znode implements PendingZnode {
     public int childCount() {
         ChildTable table = children();
         return table == null ? 0 : table.size();
+    }
+
+    /** Returns the total length of the children's names in UTF-8. */
+    public long childNameBytes() {
+        ChildTable table = children();
+        return table == null ? 0 : table.nameBytes();
     }
 
     /** Gives the names of the children, in no particular order. */

@@ -303,4 +303,16 @@ class DataTreeTest extends DataTreeFixture {
         apply(3, delete("/abc"));
         assertEquals(before, tree.approximateDataBytes());
     }
+
+    @Test
+    void aDirectoryKnowsTheEncodedLengthOfItsChildrensNames() {
+        apply(1, create("/d", 1));
+        apply(2, create("/d/" + "n".repeat(1_000), 1));
+        apply(3, create("/d/\u20ac", 2));
+        assertEquals(1_003, tree.find("/d").childNameBytes());
+
+        apply(4, delete("/d/" + "n".repeat(1_000)));
+        assertEquals(3, tree.find("/d").childNameBytes());
+        assertEquals(0, tree.find("/d/\u20ac").childNameBytes());
+    }
 }

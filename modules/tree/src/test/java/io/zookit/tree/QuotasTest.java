@@ -64,6 +64,22 @@ class QuotasTest extends DataTreeFixture {
     }
 
     @Test
+    void anOversizedTextIsCutAtTheFirstWriteAndKeepsItsNumbers() {
+        create("/a", "");
+        quotaOnA();
+        StringBuilder text = new StringBuilder("count=1,bytes=0");
+        for (int i = 0; i < 50_000; i++) {
+            text.append(";k").append(i).append("=1");
+        }
+        apply(++zxid, new Txn.SetData(OpCode.SET_DATA, A + "/zookeeper_stats", bytes(text.toString()), 1));
+
+        create("/a/b", "12");
+
+        assertEquals("count=2,bytes=2=;", used().substring(0, 17));
+        assertEquals(0, used().length() / 1024, used());
+    }
+
+    @Test
     void everyKindOfChangeCounts() {
         create("/a", "");
         quotaOnA();
