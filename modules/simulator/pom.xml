@@ -109,6 +109,8 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
+                    <!-- The simulation is CPU-bound, so it runs with the optimizing JIT compiler. -->
+                    <argLine>-Xmx1g -XX:+UseSerialGC</argLine>
                     <systemPropertyVariables>
                         <zookit.sim.seeds>${zookit.sim.seeds}</zookit.sim.seeds>
                         <zookit.sim.fresh>${zookit.sim.fresh}</zookit.sim.fresh>

@@ -3,9 +3,8 @@ package io.zookit.pipeline.replica;
 import io.zookit.pipeline.state.ServerRole;
 
 /**
- * Has clients wait while a leader is looked for. An election takes a fraction of a second, and a client that is let go looks for another
- * server for longer than that. What clients send meanwhile stays where it has arrived, and is taken up when there is a leader. When none is
- * found for some time, this server may be cut off from the others, and its clients are better off elsewhere.
+ * Limits how long client connections are kept during an election. An election takes a fraction of a second, less than a client needs to reconnect.
+ * Requests stay queued meanwhile. If no leader is found in time, this server may be partitioned, and its clients should try another one.
  *
  * <p>Runs on the owner of the state.
  */
