@@ -1,4 +1,4 @@
-/** The session table and what surrounds it: ids, passwords, timeouts. */
+/** The session table, session ids, session passwords and timeout negotiation. */
 module io.zookit.session {
     requires transitive io.zookit.model;
     requires static org.jspecify;

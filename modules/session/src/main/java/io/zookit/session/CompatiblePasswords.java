@@ -3,7 +3,7 @@ package io.zookit.session;
 import java.security.MessageDigest;
 import java.util.Random;
 
-/** The passwords of the client protocol: bytes of a generator seeded with the id. */
+/** ZooKeeper-compatible session passwords, taken from a random number generator seeded with the session id. */
 final class CompatiblePasswords implements SessionPasswords {
     private static final long SEED_MASK = 0xB341_5C00L;
 

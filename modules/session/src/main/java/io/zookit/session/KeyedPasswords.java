@@ -7,18 +7,20 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * Passwords that need a secret to be made: HMAC-SHA-256 (RFC 2104), put together here from the platform's SHA-256. The platform's own
- * HMAC would let the first client of a server wait for 50 ms, while all providers of cryptography are loaded and checked.
+ * Session passwords derived from a secret with HMAC-SHA-256 (RFC 2104).
+ *
+ * <p>The HMAC is built here from the JDK's SHA-256. The JDK's own HMAC loads and verifies all cryptography providers on
+ * first use, which would delay a server's first client by 50 ms.
  */
 final class KeyedPasswords implements SessionPasswords {
-    /** Every Java platform has to have this one. */
+    /** Every Java platform is required to support this algorithm. */
     private static final String ALGORITHM = "SHA-256";
 
     private static final int BLOCK_BYTES = 64;
     private static final int INNER_MASK = 0x36;
     private static final int OUTER_MASK = 0x5c;
 
-    /** Have taken the key in, and are copied for each password. */
+    /** The inner and outer digests are initialized with the key once and cloned for each password. */
     private final MessageDigest inner;
 
     private final MessageDigest outer;

@@ -1,6 +1,6 @@
 package io.zookit.session;
 
-/** Passwords that are made in one way, and taken also when they were made in another. */
+/** Generates passwords with one scheme ({@code made}) and also accepts those of a second scheme ({@code taken}). */
 record MixedPasswords(SessionPasswords made, SessionPasswords taken) implements SessionPasswords {
     @Override
     public byte[] password(long sessionId) {

@@ -4,9 +4,11 @@ import io.zookit.model.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session. It outlives its connections: between two of them it waits for its timeout. Owned by one thread.
+ * A client session. A session outlives its connections: without one, it stays alive until its timeout elapses.
  *
- * @param <C> the connections, told apart by identity
+ * <p>Not thread-safe.
+ *
+ * @param <C> the connection type; connections are compared by identity
  */
 public final class Session<C> {
     private final long id;
@@ -24,77 +26,85 @@ public final class Session<C> {
     }
 
     /**
-     * A session that all servers of an ensemble know.
+     * Creates a global session, which is replicated to all servers of an ensemble.
      *
-     * @param id not 0
-     * @param timeoutMillis as negotiated
+     * @param id the session id, not 0
+     * @param timeoutMillis the negotiated timeout
      */
     static <C> Session<C> global(long id, int timeoutMillis) {
         return new Session<>(id, timeoutMillis, false);
     }
 
     /**
-     * A session that one server alone knows.
+     * Creates a local session, which exists on one server only.
      *
-     * @param id not 0
-     * @param timeoutMillis as negotiated
+     * @param id the session id, not 0
+     * @param timeoutMillis the negotiated timeout
      */
     public static <C> Session<C> local(long id, int timeoutMillis) {
         return new Session<>(id, timeoutMillis, true);
     }
 
-    /** Its number; never 0. */
+    /** Returns the session id, which is never 0. */
     public long id() {
         return id;
     }
 
-    /** How long it may be silent before it expires. */
+    /** Returns the session timeout: how long the session may be inactive before it expires. */
     public int timeoutMillis() {
         return timeoutMillis;
     }
 
-    /** Changes the timeout: every connect negotiates it anew. */
+    /** Sets the timeout, which is renegotiated on every connect. */
     public void timeoutMillis(int negotiated) {
         timeoutMillis = negotiated;
     }
 
     /**
-     * Whether one server alone knows it (client protocol, local sessions): no transaction begins or ends it, and it owns no
-     * ephemerals.
+     * Returns whether this is a local session. A local session exists on one server only, is created and closed without
+     * a transaction, and owns no ephemeral znodes.
      */
     public boolean isLocal() {
         return local;
     }
 
-    /** Its beginning is proposed: from now on it is a session like any other, and stays one. */
+    /** Upgrades this session to a global one, once its creation has been proposed. The upgrade is permanent. */
     public void becomeGlobal() {
         local = false;
     }
 
-    /** Whether its end has been proposed: nothing more may be done in its name (client protocol, {@code SESSION_EXPIRED}). */
+    /**
+     * Returns whether the session is being closed. Further requests of a closing session fail with
+     * {@code SESSION_EXPIRED}.
+     */
     public boolean isClosing() {
         return closing;
     }
 
-    /** Its end has been proposed; that of a local session has come. */
+    /**
+     * Marks the session as closing, because its close has been proposed or, for a local session, because it has ended.
+     */
     public void markClosing() {
         closing = true;
     }
 
-    /** What was proposed for its end will not be applied: the next leader proposes it again, or its client goes on. */
+    /**
+     * Clears the closing mark because the proposed close will not be applied. Either the next leader proposes the close
+     * again, or the client continues to use the session.
+     */
     public void stayOpen() {
         closing = false;
     }
 
-    /** The connection that serves it, or {@code null} while the client is away or connected to another server. */
+    /** Returns the current connection, or {@code null} if the client is disconnected or connected to another server. */
     public @Nullable C connection() {
         return connection;
     }
 
     /**
-     * A connection takes the session over, after the client has shown its password.
+     * Attaches a new connection to the session. The caller must have verified the client's password.
      *
-     * @return the connection that had it until now, to be closed by the caller; {@code null} when none had
+     * @return the previous connection, which the caller must close; {@code null} if there was none
      */
     public @Nullable C attach(C newer) {
         C before = revoke();
@@ -120,9 +130,9 @@ public final class Session<C> {
     }
 
     /**
-     * A connection has ended. Nothing happens when the session has moved on to another one by then.
+     * Detaches a closed connection. Does nothing if the session has already moved to another connection.
      *
-     * @return whether the session was still served by it
+     * @return whether the given connection was the current one
      */
     public boolean detach(C gone) {
         if (connection != gone) {
@@ -132,7 +142,7 @@ public final class Session<C> {
         return true;
     }
 
-    /** For logs: the id in the usual form, and the timeout. */
+    /** Returns the id in hexadecimal and the timeout, for log messages. */
     @Override
     public String toString() {
         return "session 0x" + Long.toHexString(id) + " (" + timeoutMillis + " ms" + (closing ? ", closing)" : ")");

@@ -1,8 +1,10 @@
 package io.zookit.session;
 
 /**
- * Gives out session ids: the number of the server in the high byte, then the time of the start, then a count (client protocol,
- * session id). So ids of different servers, and of the same server after a restart, do not meet. Owned by one thread at a time.
+ * Generates session ids in ZooKeeper's format: the server id in the high byte, then the startup time, then a counter.
+ * This keeps ids unique across servers and across restarts of one server.
+ *
+ * <p>Not thread-safe.
  */
 public final class SessionIds {
     private static final long SERVER_SHIFT = 56;
@@ -11,8 +13,10 @@ public final class SessionIds {
     private long next;
 
     /**
-     * @param serverId the number of the server, 0 to 255; a standalone server is 1
-     * @param wallMillis the time of the start, milliseconds since 1970
+     * Creates a generator for one run of a server.
+     *
+     * @param serverId the server id, 0 to 255; 1 for a standalone server
+     * @param wallMillis the startup time in milliseconds since the Unix epoch
      */
     public SessionIds(long serverId, long wallMillis) {
         next = (serverId << SERVER_SHIFT) | ((wallMillis << 24) >>> 8);
@@ -24,12 +28,15 @@ public final class SessionIds {
         return (int) serverByte;
     }
 
-    /** Whether an id is of the kind that this server gives out. */
+    /** Returns whether a session id has this server's high byte. */
     public boolean isOurs(long sessionId) {
         return sessionId >>> SERVER_SHIFT == serverByte;
     }
 
-    /** The next id. Never 0, which asks for a new session, nor {@link Long#MIN_VALUE}, which marks containers. */
+    /**
+     * Returns the next session id. Skips 0, which requests a new session, and {@link Long#MIN_VALUE}, which marks
+     * container znodes.
+     */
     public long next() {
         long id = next++;
         return id == 0 || id == Long.MIN_VALUE ? next() : id;

@@ -1,46 +1,51 @@
 package io.zookit.session;
 
 /**
- * The password of a session: 16 bytes made from its id alone, so that every server of an ensemble knows it without storing it. A
- * client gets it with its session and shows it to go on with the session over another connection. Any thread.
+ * Generates and verifies session passwords. A client receives the password with its session and presents it to resume
+ * the session on another connection. A password is 16 bytes derived from the session id, so every server of an ensemble
+ * can verify it without storing it.
+ *
+ * <p>Implementations are thread-safe.
  */
 public sealed interface SessionPasswords permits CompatiblePasswords, KeyedPasswords, MixedPasswords {
-    /** How many bytes a password has. */
+    /** The length of a password in bytes. */
     int LENGTH = 16;
 
-    /** The password of a session, in an array of its own. */
+    /** Returns the password of a session in a new array. */
     byte[] password(long sessionId);
 
     /**
-     * Whether a password is that of a session; takes the same time wherever they differ.
+     * Returns whether a password is valid for a session. The comparison takes constant time.
      *
-     * @param sessionId the session the client names; never true for 0, which names none
-     * @param password what the client shows, of any length
+     * @param sessionId the session id that the client sent; 0 never matches
+     * @param password the password that the client sent, of any length
      */
     boolean matches(long sessionId, byte[] password);
 
     /**
-     * Passwords that Apache ZooKeeper 3.x makes as well, so that sessions move between its servers and ours. A client that knows the id
-     * of a session can work out its password.
+     * Returns the scheme that Apache ZooKeeper 3.x uses, so that sessions can move between ZooKeeper and Zookit
+     * servers. With this scheme, any client that has a session's id can compute its password.
      */
     static SessionPasswords compatible() {
         return new CompatiblePasswords();
     }
 
     /**
-     * Passwords that only those can make who know a secret: the first 16 bytes of HMAC-SHA-256 over the id.
+     * Returns a scheme whose passwords cannot be computed without a secret. A password is the first 16 bytes of the
+     * HMAC-SHA-256 of the session id.
      *
-     * @param secret at least 16 bytes, the same on every server of an ensemble and after every start; copied
+     * @param secret at least 16 bytes, identical on all servers of an ensemble and across restarts; the array is
+     *     not retained
      */
     static SessionPasswords keyed(byte[] secret) {
         return new KeyedPasswords(secret);
     }
 
     /**
-     * Passwords made in one way and taken in two: for an ensemble on its way from one to the other.
+     * Returns a scheme that generates passwords in one way and accepts two, for migrating an ensemble between schemes.
      *
-     * @param made how passwords are made; such passwords are taken as well
-     * @param taken how others make them
+     * @param made the scheme that generates passwords; its passwords are also accepted
+     * @param taken an additional scheme whose passwords are accepted
      */
     static SessionPasswords mixed(SessionPasswords made, SessionPasswords taken) {
         return new MixedPasswords(made, taken);

@@ -7,48 +7,52 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sessions by id, those without a connection here included. Of all sessions there are, ids and timeouts are replicated state, and
- * the connections are this server's own; local ones stand in a table of their own, and all of it is this server's. Owned by one
- * thread.
+ * A table of sessions by id, including those that are not connected to this server.
  *
- * @param <C> the connections
+ * <p>For global sessions, the ids and timeouts are replicated state, while the connections are specific to this server.
+ * Local sessions are kept in a separate table, which is not replicated.
+ *
+ * <p>Not thread-safe.
+ *
+ * @param <C> the connection type
  */
 public final class SessionTable<C> implements Iterable<Session<C>> {
-    /** In the order of ids, which is the same on every server. */
+    /** Sorted by id, so that the iteration order is the same on every server. */
     private final Map<Long, Session<C>> sessions = new TreeMap<>();
 
-    /** An empty table. */
+    /** Creates an empty table. */
     public SessionTable() {}
 
     /**
-     * Adds a session; one with this id is replaced, as when a history is replayed over what it led to.
+     * Creates and adds a global session. Replaces any session with the same id, which happens when a transaction is
+     * replayed onto a state that already includes it.
      *
-     * @param id not 0
-     * @param timeoutMillis as negotiated
+     * @param id the session id, not 0
+     * @param timeoutMillis the negotiated timeout
      */
     public Session<C> add(long id, int timeoutMillis) {
         return add(Session.global(id, timeoutMillis));
     }
 
     /**
-     * Adds a session that exists; one with its id is replaced.
+     * Adds an existing session, replacing any session with the same id.
      *
-     * @return the session
+     * @return the given session
      */
     public Session<C> add(Session<C> session) {
         sessions.put(session.id(), session);
         return session;
     }
 
-    /** The session of an id, or {@code null} when there is none (any more). */
+    /** Returns the session with the given id, or {@code null} if there is none. */
     public @Nullable Session<C> find(long id) {
         return sessions.get(id);
     }
 
     /**
-     * Removes a session, as a closeSession transaction says.
+     * Removes a session, for example when a closeSession transaction is applied.
      *
-     * @return the session, whose connection the caller still has to close; {@code null} when there was none
+     * @return the removed session, whose connection the caller must close; {@code null} if there was none
      */
     public @Nullable Session<C> remove(long id) {
         return sessions.remove(id);
@@ -59,13 +63,13 @@ public final class SessionTable<C> implements Iterable<Session<C>> {
         sessions.clear();
     }
 
-    /** Walks all sessions in the order of their ids, taken as signed numbers. None may be added or removed meanwhile. */
+    /** Iterates over the sessions in signed order of their ids. The table must not be modified during iteration. */
     @Override
     public Iterator<Session<C>> iterator() {
         return Collections.unmodifiableCollection(sessions.values()).iterator();
     }
 
-    /** How many sessions there are. */
+    /** Returns the number of sessions. */
     public int size() {
         return sessions.size();
     }

@@ -2,17 +2,17 @@ package io.zookit.session;
 
 import io.zookit.model.Check;
 
-/** The rule by which a session timeout is negotiated: what the client asks for, within the server's bounds. */
+/** Negotiates session timeouts by clamping the requested timeout to the server's bounds. */
 public final class SessionTimeouts {
     private SessionTimeouts() {}
 
     /**
-     * The timeout a client gets (client protocol, connect).
+     * Returns the timeout to grant in response to a connect request.
      *
-     * @param askedMillis what it asks for; anything, also negative
-     * @param minMillis the shortest granted, more than 0
-     * @param maxMillis the longest granted
-     * @return the nearest that is granted
+     * @param askedMillis the requested timeout; any value is allowed, including a negative one
+     * @param minMillis the minimum timeout, greater than 0
+     * @param maxMillis the maximum timeout
+     * @return the value within the bounds that is closest to the requested one
      */
     public static int negotiate(int askedMillis, int minMillis, int maxMillis) {
         Check.state(0 < minMillis && minMillis <= maxMillis, "session timeouts need 0 < shortest <= longest");

@@ -1,7 +1,9 @@
 /**
- * Sessions as values and one table: {@link io.zookit.session.SessionTable} knows which clients are connected or may come back,
- * {@link io.zookit.session.SessionIds} gives out ids, {@link io.zookit.session.SessionPasswords} what proves one's own. When a
- * session has been silent for too long is a plugin's matter; that it closes is a transaction.
+ * Client session state. {@link io.zookit.session.SessionTable} holds the live sessions,
+ * {@link io.zookit.session.SessionIds} generates their ids, and {@link io.zookit.session.SessionPasswords} generates
+ * and verifies their passwords.
+ *
+ * <p>A session expiry plugin detects timeouts, and the pipeline closes sessions with a transaction.
  */
 @NullMarked
 package io.zookit.session;
