@@ -1,4 +1,4 @@
-/** The plugin session-buckets: sessions expire by buckets of time. */
+/** The session-buckets plugin, which tracks session expiry in time buckets. */
 module io.zookit.session.buckets {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -2,7 +2,10 @@ package io.zookit.session.buckets;
 
 import org.jspecify.annotations.Nullable;
 
-/** The sessions that expire at the same time, in the order they came, linked through themselves so that leaving costs nothing. */
+/**
+ * The sessions that share one expiry time, in insertion order. They form an intrusive doubly linked list, so removal
+ * takes constant time.
+ */
 final class Bucket extends Keyed implements Comparable<Bucket> {
     private @Nullable TrackedSession first;
     private @Nullable TrackedSession last;
@@ -24,7 +27,7 @@ final class Bucket extends Keyed implements Comparable<Bucket> {
         return first;
     }
 
-    /** Takes in a session that is in no bucket. */
+    /** Appends a session that is not in any bucket. */
     void add(TrackedSession session) {
         session.bucket = this;
         session.previous = last;
@@ -36,7 +39,7 @@ final class Bucket extends Keyed implements Comparable<Bucket> {
         last = session;
     }
 
-    /** Lets go a session that is in this bucket. */
+    /** Removes a session that is in this bucket. */
     void remove(TrackedSession session) {
         TrackedSession before = session.previous;
         TrackedSession after = session.next;

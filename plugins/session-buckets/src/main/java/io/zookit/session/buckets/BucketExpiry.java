@@ -7,24 +7,25 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Session expiry by buckets. A session that is heard at time {@code now} is due at {@code t = now + timeout}, rounded up to the next
- * multiple of the interval: {@code (t / interval + 1) * interval}. All sessions with the same rounded deadline share a bucket.
+ * Tracks session expiry in time buckets. A session touched at time {@code now} expires at {@code t = now + timeout},
+ * rounded up to the next multiple of the interval: {@code (t / interval + 1) * interval}. Sessions with the same
+ * rounded deadline share a bucket.
  *
- * <p>Most touches find the session in the right bucket already and change nothing; a session moves at most once in an interval. A
- * check costs as much as there are sessions to expire, however many are alive. A session expires after its timeout, never before,
- * and at most one interval late.
+ * <p>A session changes buckets at most once per interval, so most touches modify nothing. The cost of an expiry check
+ * is proportional to the number of expired sessions, not of live ones. A session never expires before its timeout, and
+ * expires at most one interval after it.
  */
 final class BucketExpiry implements SessionExpiry {
     private final int intervalMillis;
     private final LongTable<TrackedSession> sessions = new LongTable<>();
     private final LongTable<Bucket> buckets = new LongTable<>();
-    /** All buckets, the next to come due first. Those left by all their sessions stay until they are first. */
+    /** All buckets, earliest deadline first. An empty bucket is removed only when it reaches the head. */
     private final PriorityQueue<Bucket> order = new PriorityQueue<>();
 
     /**
-     * Without any session.
+     * Creates an empty tracker.
      *
-     * @param intervalMillis the width of a bucket, from 1
+     * @param intervalMillis the width of a bucket, at least 1
      */
     BucketExpiry(int intervalMillis) {
         Check.state(intervalMillis > 0, "the interval is at least 1 ms");
@@ -50,7 +51,7 @@ final class BucketExpiry implements SessionExpiry {
         bucket(deadlineMillis).add(session);
     }
 
-    /** The next multiple of the interval after a time; also right for times before 0, which a monotonic clock may show. */
+    /** Returns the next multiple of the interval. Also handles negative times, which a monotonic clock may return. */
     private long roundUp(long timeMillis) {
         return (Math.floorDiv(timeMillis, (long) intervalMillis) + 1) * intervalMillis;
     }
@@ -76,7 +77,8 @@ final class BucketExpiry implements SessionExpiry {
     @Override
     public void expired(long nowMillis, LongConsumer sessionId) {
         for (Bucket due = nextBucket(); due != null && due.deadlineMillis() <= nowMillis; due = nextBucket()) {
-            // One at a time from the front: the consumer may touch and remove sessions of this very bucket.
+            // Remove one session at a time from the head, because the consumer may touch or remove sessions of this
+            // bucket.
             TrackedSession session = due.first();
             if (session != null) {
                 remove(session.key);
@@ -91,7 +93,7 @@ final class BucketExpiry implements SessionExpiry {
         return next == null ? Long.MAX_VALUE : next.deadlineMillis();
     }
 
-    /** The bucket that comes due next and has sessions; forgets the empty ones before it. */
+    /** Returns the non-empty bucket with the earliest deadline, and discards the empty buckets before it. */
     private @Nullable Bucket nextBucket() {
         Bucket next = order.peek();
         while (next != null && next.isEmpty()) {
@@ -108,7 +110,7 @@ final class BucketExpiry implements SessionExpiry {
         return session == null || session.bucket == null ? -1 : session.bucket.deadlineMillis();
     }
 
-    /** How many buckets there are, empty ones that were not visited yet included. */
+    /** Returns the number of buckets, including empty ones that have not been discarded yet. */
     int bucketCount() {
         return buckets.size();
     }

@@ -14,7 +14,7 @@ public final class BucketExpiryProvider implements SessionExpiryProvider {
             "The width of a bucket in milliseconds: a session expires at most this much after its timeout; from 1.",
             List.of("tickTime"));
 
-    /** For the service loader. */
+    /** Creates the provider. Called by the service loader. */
     public BucketExpiryProvider() {}
 
     @Override

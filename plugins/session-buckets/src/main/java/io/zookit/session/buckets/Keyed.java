@@ -1,6 +1,6 @@
 package io.zookit.session.buckets;
 
-/** Something found by a number that is part of it. */
+/** An element of a {@code LongTable} that holds its own key. */
 abstract class Keyed {
     final long key;
 

@@ -3,13 +3,15 @@ package io.zookit.session.buckets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds things by their number with open addressing: no boxes, no nodes.
+ * A hash table with {@code long} keys. It uses open addressing to avoid boxed keys and entry objects.
  *
- * @param <E> the things
+ * @param <E> the element type
  */
 final class LongTable<E extends Keyed> {
     private static final int SLOTS_MIN = 16;
-    /** Spreads numbers that follow each other; the upper bits of the product choose the slot. */
+    /**
+     * The Fibonacci hashing multiplier, which spreads consecutive keys. The high bits of the product select the slot.
+     */
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     private @Nullable Keyed[] slots = new Keyed[SLOTS_MIN];
@@ -25,7 +27,7 @@ final class LongTable<E extends Keyed> {
         return (E) slots[slotOf(key)];
     }
 
-    /** Adds something whose number is not in the table. */
+    /** Adds an element whose key is not yet in the table. */
     void add(E element) {
         slots[slotOf(element.key)] = element;
         size++;
@@ -34,7 +36,7 @@ final class LongTable<E extends Keyed> {
         }
     }
 
-    /** Removes what has this number; {@code null} when nothing has. */
+    /** Removes and returns the element with the given key, or returns {@code null} if there is none. */
     @Nullable
     E remove(long key) {
         E removed = find(key);
@@ -60,7 +62,7 @@ final class LongTable<E extends Keyed> {
         return (int) ((key * GOLDEN) >>> (Integer.numberOfLeadingZeros(slots.length) + 33));
     }
 
-    /** Moves later elements of the same run forward, so that no search ends too early at the slot that becomes free. */
+    /** Shifts later elements of the same probe sequence back, so that no lookup stops early at the freed slot. */
     private void closeGap(int gap) {
         int mask = slots.length - 1;
         for (int slot = (gap + 1) & mask; ; slot = (slot + 1) & mask) {

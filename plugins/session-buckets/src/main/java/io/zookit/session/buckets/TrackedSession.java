@@ -2,9 +2,9 @@ package io.zookit.session.buckets;
 
 import org.jspecify.annotations.Nullable;
 
-/** One session and its place in a bucket. */
+/** A session as a node in the linked list of a bucket. */
 final class TrackedSession extends Keyed {
-    /** The bucket it is in; changed by {@link Bucket} only. */
+    /** The bucket that contains this session. Modified only by {@link Bucket}. */
     @Nullable
     Bucket bucket;
 

@@ -1,12 +1,10 @@
 /**
- * Session expiry by buckets: sessions that are to expire at about the same time share a bucket, and a check looks at nothing but the
- * buckets whose time has come.
+ * Session expiry in time buckets. Sessions that expire at about the same time share a bucket, and an expiry check
+ * visits only the buckets whose deadline has passed.
  *
- * <pre>
- *   BucketExpiryProvider   the plugin
- *   BucketExpiry           rounds deadlines up, moves sessions between buckets, empties those that are due
- *     LongTable            session id -> TrackedSession, deadline -> Bucket, without boxing
- * </pre>
+ * <p>{@code BucketExpiryProvider} is the plugin's entry point. {@code BucketExpiry} rounds deadlines up, moves sessions
+ * between buckets and empties the buckets that are due. It uses {@code LongTable} to look up sessions by id and buckets
+ * by deadline without boxing.
  */
 @NullMarked
 package io.zookit.session.buckets;
