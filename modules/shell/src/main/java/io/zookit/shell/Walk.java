@@ -29,6 +29,8 @@ final class Walk implements Iterator<Walk.Node> {
     private static final int AHEAD = 200;
     /** Data may be long. */
     private static final int AHEAD_WITH_CONTENT = 16;
+    /** Bounds the total path length of the znodes that are read ahead. */
+    private static final int AHEAD_CHARS = 1024 * 1024;
 
     /**
      * One znode.
@@ -72,14 +74,29 @@ final class Walk implements Iterator<Walk.Node> {
         }
     }
 
+    /** A znode to visit. It links to its parent instead of storing its path, so that waiting znodes share their prefixes. */
     private static final class Place {
-        private final String path;
+        private final @Nullable Place parent;
+        /** The whole path if there is no parent. */
+        private final String name;
+
         private final int depth;
         private @Nullable CompletableFuture<Node> answer;
 
-        Place(String path, int depth) {
-            this.path = path;
-            this.depth = depth;
+        Place(@Nullable Place parent, String name) {
+            this.parent = parent;
+            this.name = name;
+            this.depth = parent == null ? 0 : parent.depth + 1;
+        }
+
+        String path() {
+            Deque<String> names = new ArrayDeque<>();
+            Place place = this;
+            while (place.parent != null) {
+                names.push(place.name);
+                place = place.parent;
+            }
+            return names.isEmpty() ? place.name : ZnodePath.child(place.name, String.join("/", names));
         }
     }
 
@@ -89,13 +106,14 @@ final class Walk implements Iterator<Walk.Node> {
     private final @Nullable Consumer<WatchEvent> watcher;
     private final Deque<Place> open = new ArrayDeque<>();
     private @Nullable Node next;
+    private long aheadChars;
 
     private Walk(Client client, String top, boolean withContent, int depthMax, @Nullable Consumer<WatchEvent> watcher) {
         this.client = client;
         this.watcher = watcher;
         this.withContent = withContent;
         this.depthMax = depthMax;
-        open.push(new Place(top, 0));
+        open.push(new Place(null, top));
     }
 
     /**
@@ -157,13 +175,13 @@ final class Walk implements Iterator<Walk.Node> {
             askAhead();
             Place place = open.pop();
             Node node = Client.await(ask(place));
+            place.answer = null;
+            aheadChars -= node.path().length();
             boolean gone = node.refusal() != null && node.refusal().code() == ErrorCode.NO_NODE;
             if (!gone) {
                 next = node;
                 List<String> below = node.depth() < depthMax ? node.names() : List.of();
-                below.stream()
-                        .sorted(Comparator.reverseOrder())
-                        .forEach(name -> open.push(new Place(ZnodePath.child(node.path(), name), node.depth() + 1)));
+                below.stream().sorted(Comparator.reverseOrder()).forEach(name -> open.push(new Place(place, name)));
             }
         }
     }
@@ -171,7 +189,7 @@ final class Walk implements Iterator<Walk.Node> {
     private void askAhead() {
         int ahead = withContent ? AHEAD_WITH_CONTENT : AHEAD;
         for (Place place : open) {
-            if (ahead-- == 0) {
+            if (ahead-- == 0 || aheadChars >= AHEAD_CHARS) {
                 return;
             }
             var unused = ask(place);
@@ -181,27 +199,29 @@ final class Walk implements Iterator<Walk.Node> {
     private CompletableFuture<Node> ask(Place place) {
         CompletableFuture<Node> answer = place.answer;
         if (answer == null) {
+            String path = place.path();
+            aheadChars += path.length();
             CompletableFuture<Node> whole =
-                    client.children(place.path, watcher).thenApply(children -> node(place, children));
+                    client.children(path, watcher).thenApply(children -> node(path, place, children));
             if (withContent) {
-                whole = whole.thenCombine(client.get(place.path, null), Node::withData)
-                        .thenCombine(client.accessList(place.path), Node::withAcl);
+                whole = whole.thenCombine(client.get(path, null), Node::withData)
+                        .thenCombine(client.accessList(path), Node::withAcl);
             }
-            answer = whole.exceptionally(failure -> refused(place, failure));
+            answer = whole.exceptionally(failure -> refused(path, place, failure));
             place.answer = answer;
         }
         return answer;
     }
 
-    private static Node node(Place place, Children children) {
-        return new Node(place.path, place.depth, children.names(), children.stat(), null, List.of(), null);
+    private static Node node(String path, Place place, Children children) {
+        return new Node(path, place.depth, children.names(), children.stat(), null, List.of(), null);
     }
 
-    private static Node refused(Place place, Throwable failure) {
+    private static Node refused(String path, Place place, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
         if (cause instanceof ClientException refusal
                 && (refusal.code() == ErrorCode.NO_NODE || refusal.code() == ErrorCode.NO_AUTH)) {
-            return new Node(place.path, place.depth, List.of(), null, null, List.of(), refusal);
+            return new Node(path, place.depth, List.of(), null, null, List.of(), refusal);
         }
         throw new CompletionException(cause);
     }
