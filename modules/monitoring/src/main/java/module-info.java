@@ -1,5 +1,8 @@
-/** What a server counts about itself, and what operators read of it: words, admin commands, metrics, an audit log, who asks for most. */
-// These modules are compiled after this one, so that the compiler does not know them yet.
+/**
+ * Server statistics and operator interfaces: four-letter commands, admin commands, metrics, the audit log and load
+ * statistics.
+ */
+// The targets of the qualified exports are compiled after this module, so the compiler cannot find them yet.
 @SuppressWarnings("module")
 module io.zookit.monitoring {
     requires transitive io.zookit.operation;

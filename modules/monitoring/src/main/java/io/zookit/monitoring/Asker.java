@@ -2,11 +2,11 @@ package io.zookit.monitoring;
 
 import io.zookit.spi.transport.Connection;
 
-/** Who asks a four-letter word: a connection, as the server knows it. */
+/** The client connection that sent a four-letter command. */
 public interface Asker {
-    /** Where the answer goes. */
+    /** Returns the transport connection that receives the response. */
     Connection transport();
 
-    /** Whether the other end is gone. */
+    /** Returns whether the connection is closed. */
     boolean isClosed();
 }

@@ -4,7 +4,7 @@ import io.zookit.model.OpCode;
 import io.zookit.monitoring.words.ServerFacts.Latency;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code cons} tells of one connection. Kept by the owner of the state. */
+/** Per-connection statistics, as reported by {@code cons}. Not thread-safe; used only by the state thread. */
 public final class ConnectionStatistics {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NONE = -1;
@@ -21,7 +21,7 @@ public final class ConnectionStatistics {
     private long latencyNanosSum;
     private long answered;
 
-    /** Nothing has been received yet. */
+    /** Creates empty statistics. */
     public ConnectionStatistics() {}
 
     public void countReceived() {
@@ -33,11 +33,11 @@ public final class ConnectionStatistics {
     }
 
     /**
-     * A request was answered.
+     * Records a response.
      *
-     * @param operation what it was; {@code null} when it was refused as a change, which has no short name
-     * @param xid its number; those below 0 are no requests of the client's user and leave the last one standing
-     * @param nowNanos of the monotonic clock
+     * @param operation the request type; {@code null} for a rejected write, which has no short name
+     * @param xid the request's xid; negative values mark internal requests and leave the last xid unchanged
+     * @param nowNanos the current time on the monotonic clock
      */
     public void answered(@Nullable OpCode operation, int xid, long zxid, long nowNanos, long latencyNanos) {
         lastOperation = operation;
@@ -53,7 +53,7 @@ public final class ConnectionStatistics {
         answered++;
     }
 
-    /** Begins anew, as {@code crst} asks for. */
+    /** Resets the statistics, for {@code crst}. */
     public void reset() {
         received = 0;
         sent = 0;
@@ -76,7 +76,7 @@ public final class ConnectionStatistics {
         return sent;
     }
 
-    /** The short name of what was answered last. */
+    /** Returns the short name of the last completed operation. */
     public String lastOperation() {
         return lastOperation == null ? OperationNames.NONE : OperationNames.of(lastOperation);
     }

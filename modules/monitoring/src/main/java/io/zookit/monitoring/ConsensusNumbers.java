@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the consensus of an ensemble measures by itself. The thread of the consensus adds; any thread may read. */
+/**
+ * Metrics recorded by the consensus of an ensemble. Only the consensus thread adds values; any thread may read them.
+ */
 public final class ConsensusNumbers {
     private static final List<String> SUMMARIES = List.of(
             "election_time", "follower_sync_time", "observer_sync_time", "ack_latency", "learner_handler_qp_size");
-    /** Of these only the number of values is told. */
+    /** Metrics that report only how many values were recorded. */
     private static final List<String> COUNTERS = List.of("diff_count", "snap_count");
 
     private final Map<String, KeyedSummaries> byName = new LinkedHashMap<>();
@@ -21,9 +23,9 @@ public final class ConsensusNumbers {
     }
 
     /**
-     * Adds a value.
+     * Records a value.
      *
-     * @param name one that is not known here is left out
+     * @param name the metric name; unknown names are ignored
      */
     public void add(String name, String key, long value) {
         KeyedSummaries known = byName.get(name);

@@ -31,8 +31,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people and monitoring systems may ask. The owner of the state looks, between two requests, and the thread that has asked waits and
- * does everything that takes time. Any thread but those of the pipeline.
+ * Serves metrics, readiness checks and admin commands. The state thread reads the server state between two requests,
+ * while the calling thread waits and does all slow work.
+ *
+ * <p>Thread-safe, but must not be called from a pipeline thread.
  */
 public final class Inspection {
     private static final long PATIENCE_MILLIS = 5_000;
@@ -45,16 +47,18 @@ public final class Inspection {
     private final BiConsumer<Boolean, Consumer<List<ObserverFacts>>> observers;
     private final Supplier<InetSocketAddress> clients;
     private final Supplier<Optional<InetSocketAddress>> secureClients;
-    /** Made when one is asked for, since clients wait for the start. */
+    /** Created on first use, to keep startup short. */
     private volatile @Nullable AdminCommands commands;
 
     /**
-     * @param traces what the words for the trace mask tell and set
-     * @param owner has the owner of the state do something between two requests, and tells it where the ensemble stands, {@code null}
-     *     without one
-     * @param observers tells a taker of the observers here, and counts them anew if that is wanted
-     * @param clients where clients connect
-     * @param secureClients where they connect by TLS alone
+     * Creates the inspection service of a server.
+     *
+     * @param traces the trace mask that the trace mask commands read and set
+     * @param owner runs a task on the state thread between two requests and passes it the ensemble status, or
+     *     {@code null} on a standalone server
+     * @param observers passes the connected observers to a callback and, if the flag is set, resets their statistics
+     * @param clients supplies the address of the client port
+     * @param secureClients supplies the address of the TLS-only client port, if there is one
      */
     public Inspection(
             ServerFacts facts,
@@ -76,9 +80,9 @@ public final class Inspection {
     }
 
     /**
-     * All metrics.
+     * Returns all metrics.
      *
-     * @throws ServerBusyException when there is no answer in time
+     * @throws ServerBusyException if the state thread does not respond in time
      */
     public List<Metric> metrics() {
         MachineFacts found = MachineFacts.of(machine.openFiles(), machine.openFilesMax(), machine.plugins());
@@ -86,7 +90,10 @@ public final class Inspection {
         return metrics.samples(measured, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
     }
 
-    /** Whether clients are served; asks the owner of the state, so that a server that is stuck is not taken for ready. */
+    /**
+     * Returns whether the server is serving clients. The check runs on the state thread, so that a stalled server is
+     * not reported as ready.
+     */
     public Health readiness() {
         try {
             return ask(() -> readiness(facts));
@@ -106,7 +113,7 @@ public final class Inspection {
                 true, hangs == 0 ? facts.mode() : facts.mode() + "; the log has not moved for " + hangs + " ms");
     }
 
-    /** What a command is answered with while there is nothing to ask. */
+    /** Returns the response to a command that arrives while the server is not serving. */
     public static CommandAnswer notServing() {
         return AdminCommand.notServing();
     }
@@ -120,15 +127,15 @@ public final class Inspection {
         return all;
     }
 
-    /** The commands of the admin server, in order of their names. */
+    /** Returns the admin server commands, sorted by name. */
     public List<Command> commands() {
         return allCommands().names();
     }
 
     /**
-     * Runs a command of the admin server.
+     * Runs an admin server command.
      *
-     * @throws ServerBusyException when there is no answer in time
+     * @throws ServerBusyException if the state thread does not respond in time
      */
     public CommandAnswer run(String name, Map<String, String> parameters) {
         AdminCommand command = allCommands().find(name);
@@ -156,9 +163,9 @@ public final class Inspection {
     }
 
     /**
-     * Has the owner of the state answer a question, between two requests.
+     * Runs a query on the state thread, between two requests, and waits for the result.
      *
-     * @throws ServerBusyException when there is no answer in time, and when it is the answer
+     * @throws ServerBusyException if the state thread does not respond in time, or if the query throws it
      */
     public <T> T ask(Supplier<T> question) {
         return askWithEnsemble(stands -> question.get());
@@ -170,7 +177,7 @@ public final class Inspection {
             try {
                 answer.complete(question.apply(stands));
             } catch (RuntimeException failure) {
-                // A question that fails is no reason to stop the server.
+                // A failed query must not stop the server.
                 answer.completeExceptionally(failure);
             }
         });

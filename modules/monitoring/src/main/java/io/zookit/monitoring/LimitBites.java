@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Counts how often each limit bit, and says so in the log: at once when a limit begins to bite, then once in a while, so that
- * a client that runs into limits on purpose cannot fill the log. All methods may be called by any thread.
+ * Counts and logs limit violations. The first violation of a limit is logged immediately and later ones at most once a
+ * minute, so that a client cannot flood the log by exceeding limits on purpose. Thread-safe.
  */
 public final class LimitBites implements LimitListener {
     private static final Logger LOG = LoggerFactory.getLogger(LimitBites.class);
@@ -34,12 +34,12 @@ public final class LimitBites implements LimitListener {
         this.bites = Collections.unmodifiableMap(each);
     }
 
-    /** How often one limit bit, and until when nothing more is said of it. */
+    /** The violation count of one limit, and the time until which its log messages are suppressed. */
     private static final class Bites {
         private final AtomicLong count = new AtomicLong();
         private final AtomicLong silentUntilMillis = new AtomicLong(Long.MIN_VALUE);
 
-        /** Whether this caller says it: of several at one time, only one does. */
+        /** Returns whether the caller should log the violation. At most one of several concurrent callers gets true. */
         boolean speaks(long nowMillis) {
             long until = silentUntilMillis.get();
             return nowMillis >= until && silentUntilMillis.compareAndSet(until, nowMillis + SILENCE_MILLIS);
@@ -56,7 +56,7 @@ public final class LimitBites implements LimitListener {
         }
     }
 
-    /** Counts one more, of which the log is told elsewhere. */
+    /** Counts a violation that is logged elsewhere. */
     public void add(Limit limit) {
         of(limit).count.incrementAndGet();
     }
@@ -65,12 +65,12 @@ public final class LimitBites implements LimitListener {
         return Objects.requireNonNull(bites.get(limit), "limit");
     }
 
-    /** How often a limit bit since the start. */
+    /** Returns the number of violations of a limit since startup. */
     public long count(Limit limit) {
         return of(limit).count.get();
     }
 
-    /** All counts by the name monitoring knows them by, in a fixed order. */
+    /** Returns all violation counts by metric name, in a fixed order. */
     public Map<String, Long> counts() {
         Map<String, Long> byName = new LinkedHashMap<>();
         bites.forEach((limit, each) -> byName.put(limit.counter(), each.count.get()));

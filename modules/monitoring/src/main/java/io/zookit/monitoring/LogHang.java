@@ -3,17 +3,18 @@ package io.zookit.monitoring;
 import io.zookit.spi.ServerClock;
 
 /**
- * For how long the log thread has been at one piece of work: where a disk that hangs shows first. Written by the log thread, read by any.
+ * Tracks how long the log thread has been busy with its current operation, which is the first sign of a stalled disk.
+ * Only the log thread updates it; any thread may read it.
  */
 public final class LogHang {
-    /** What takes less time is a slow disk, and none that hangs. */
+    /** Shorter delays indicate a slow disk and are not reported as a stall. */
     static final long NOTICED_MILLIS = 1000;
 
     private static final long IDLE = Long.MAX_VALUE;
 
     private volatile long sinceMillis = IDLE;
 
-    /** The log thread waits for no disk. */
+    /** Creates a tracker in the idle state. */
     public LogHang() {}
 
     public void begins(ServerClock clock) {
@@ -24,7 +25,7 @@ public final class LogHang {
         sinceMillis = IDLE;
     }
 
-    /** Milliseconds since the log has last moved, 0 while it does. */
+    /** Returns how long the log has been stalled, in milliseconds, or 0 if it is making progress. */
     public long millis(ServerClock clock) {
         long since = sinceMillis;
         long millis = since == IDLE ? 0 : clock.monotonicMillis() - since;

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The process and the machine around a server, asked anew by each four-letter word that tells of them. Answers may read files: the
- * words have a thread for it.
+ * Provides information about the server's process and host. It is queried again for each command that needs it. Methods
+ * may read files, so four-letter commands call them on a separate thread.
  */
 public interface Machine {
-    /** Nothing is known of it. */
+    /** An implementation that provides no information. */
     Machine UNKNOWN = new Machine() {
         @Override
         public Map<String, String> environment() {
@@ -42,30 +42,30 @@ public interface Machine {
         }
     };
 
-    /** What {@code envi} prints after the version, in this order: name and value. */
+    /** Returns the names and values that {@code envi} prints after the version, in output order. */
     Map<String, String> environment();
 
-    /** What {@code conf} prints, in this order: name and value. */
+    /** Returns the names and values that {@code conf} prints, in output order. */
     Map<String, String> configuration();
 
-    /** What the directory of snapshots takes on disk. */
+    /** Returns the size of the snapshot directory on disk. */
     long snapshotBytes();
 
-    /** What the directory of the transaction log takes on disk. */
+    /** Returns the size of the transaction log directory on disk. */
     long logBytes();
 
-    /** File descriptors in use, -1 where the system does not say. */
+    /** Returns the number of open file descriptors, or -1 if the operating system does not report it. */
     long openFiles();
 
-    /** How many file descriptors the process may have, -1 where the system does not say. */
+    /** Returns the file descriptor limit of the process, or -1 if the operating system does not report it. */
     long openFilesMax();
 
-    /** What plugins measure, by the names of metrics; several may know of one. */
+    /** Returns the values measured by plugins, by metric name. Several plugins may report the same metric. */
     default Map<String, List<Double>> plugins() {
         return Map.of();
     }
 
-    /** Asks for all that words and commands tell of it, which takes time. */
+    /** Collects the process and host information that commands report. This can be slow. */
     default MachineFacts facts() {
         return new MachineFacts(
                 environment(),
@@ -78,12 +78,12 @@ public interface Machine {
                 plugins());
     }
 
-    /** The lines the server was started with, each {@code key=value}; three stars stand for a secret. */
+    /** Returns the startup configuration as {@code key=value} lines, with secrets replaced by three asterisks. */
     default String startConfiguration() {
         return "";
     }
 
-    /** The properties of the process by name; three stars stand for a secret. */
+    /** Returns the system properties by name, with secrets replaced by three asterisks. */
     default Map<String, String> properties() {
         return Map.of();
     }

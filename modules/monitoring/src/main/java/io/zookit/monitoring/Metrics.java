@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gathers all numbers for monitoring. What they mean stands in {@code metrics/metrics.txt}; a name that is there and is not measured is told
- * as 0.
+ * Collects all metrics of the server. The metrics are defined in {@code metrics/metrics.txt}. One that is defined but
+ * not measured is reported as 0, unless it is marked as optional.
  */
 public final class Metrics {
     private final Statistics statistics;
@@ -28,17 +28,17 @@ public final class Metrics {
         this.limits = limits;
     }
 
-    /** The lines of {@code mntr}, by name without {@code zk_}. The owner of the state. */
+    /** Returns the values of {@code mntr} by name, without the {@code zk_} prefix. Call on the state thread. */
     public Map<String, Number> lines(ServerFacts facts, MachineFacts machine) {
         return catalogue.lines(of(facts, machine));
     }
 
-    /** What metrics plugins get of what was measured. The thread that has asked. */
+    /** Converts measurements to the form that metrics plugins receive. Runs on the requesting thread. */
     List<Metric> samples(Measured measured, long nowMillis) {
         return samples.of(measured, nowMillis);
     }
 
-    /** Measures. The owner of the state. */
+    /** Takes all measurements. Call on the state thread. */
     Measured of(ServerFacts facts, MachineFacts machine) {
         Measured measured = new Measured();
         statistics.writeTo(measured);
@@ -56,7 +56,7 @@ public final class Metrics {
         return measured;
     }
 
-    /** What the words {@code srvr} and {@code wchs} tell too. */
+    /** Adds the general server metrics, most of which {@code srvr} and {@code wchs} also report. */
     private static void server(Measured measured, ServerFacts facts) {
         measured.put("znode_count", facts.nodeCount());
         measured.put("watch_count", facts.watchTotals().watches());
@@ -69,7 +69,7 @@ public final class Metrics {
         measured.put("log_hangs_millis", facts.logHangsMillis());
     }
 
-    /** Limits that Apache's server has too are among these under its names. */
+    /** Adds the limit violation counts. Limits that Apache ZooKeeper also has use its metric names. */
     private void limits(Measured measured) {
         limits.counts().forEach(measured::put);
         measured.put(
@@ -86,7 +86,7 @@ public final class Metrics {
         }
         measured.put("quorum_size", ensemble.voters());
         statistics.consensus().writeTo(measured);
-        // Also while another server leads: a counter does not fall back to 0 when the lead is lost.
+        // Reported in every role, so that the counter does not drop to 0 when leadership is lost.
         measured.put("proposal_count", statistics.proposalCount());
         ProposalSizes sizes = facts.proposalSizes();
         if (sizes != null) {

@@ -2,9 +2,9 @@ package io.zookit.monitoring;
 
 import io.zookit.model.OpCode;
 
-/** The short names by which {@code cons} tells what a connection asked last. Tools know them. */
+/** The short operation names that {@code cons} prints for a connection's last request. Tools depend on them. */
 final class OperationNames {
-    /** Nothing was answered yet, or a change was refused. */
+    /** Used when no request has completed yet, or when the last one was a rejected write. */
     static final String NONE = "NA";
 
     private OperationNames() {}
@@ -35,7 +35,7 @@ final class OperationNames {
             case SET_WATCHES2 -> "STW2";
             case ADD_WATCH -> "ADDW";
             case WHO_AM_I -> "HOMI";
-            // The request for missed changes.
+            // This opcode is also used to request missed changes.
             case NOTIFICATION -> "GETX";
             case ERROR, AUTH, SASL -> NONE;
         };

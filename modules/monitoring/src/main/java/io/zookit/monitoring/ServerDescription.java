@@ -1,9 +1,9 @@
 package io.zookit.monitoring;
 
 /**
- * What the server says about itself when it is asked by a four-letter word.
+ * The description of the server that four-letter commands report.
  *
- * @param version the version text; tools read the numbers it begins with
- * @param machine the process and the machine around it
+ * @param version the version string; tools parse its leading numbers
+ * @param machine the source of process and host information
  */
 public record ServerDescription(String version, Machine machine) {}

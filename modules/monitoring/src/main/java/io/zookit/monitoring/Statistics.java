@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server counts while it serves. Four-letter words, admin commands and metrics plugins tell of it. Kept by the owner of the state, but
- * for the summaries that say which thread adds to them.
+ * Runtime statistics of the server, reported by four-letter commands, admin commands and metrics plugins. Used only by
+ * the state thread, except where an accessor names another thread.
  */
 public final class Statistics {
-    /** In the place of a size when there was nothing that had one. */
+    /** Reported as a size when no value has been recorded. */
     private static final long NONE = -1;
 
-    /** From here on Apache's server warns of a sync. */
+    /** The threshold at which Apache ZooKeeper warns about a slow fsync. */
     private static final long SLOW_SYNC_MILLIS = 1000;
 
     private final Summary readLatency = Summary.ofNanos();
@@ -60,10 +60,10 @@ public final class Statistics {
     private long sessionsExpired;
     private long connectionsWithoutSessionExpired;
 
-    /** Nothing has been counted yet. */
+    /** Creates empty statistics. */
     public Statistics() {}
 
-    /** The newest snapshot. Any thread. */
+    /** Returns the latest snapshot. Thread-safe. */
     public SnapshotAt lastSnapshot() {
         return lastSnapshot;
     }
@@ -89,56 +89,56 @@ public final class Statistics {
     }
 
     /**
-     * A connection is gone.
+     * Records a closed connection.
      *
-     * @param bytes what it had sent us
-     * @param hadSession whether it was one of a client, and not of a four-letter word or of a client that was not let in
+     * @param bytes the number of bytes received from it
+     * @param hadSession false if it carried a four-letter command or its client was refused
      */
     public void countGone(long bytes, boolean hadSession) {
         connectionsGone += hadSession ? 1 : 0;
         bytesOfGoneConnections += bytes;
     }
 
-    /** A reply leaves. */
+    /** Records a sent response. */
     public void countReply(int bytes) {
         sent++;
         lastResponseBytes = bytes;
         responseBytes.add(bytes);
     }
 
-    /** A transaction is proposed. */
+    /** Records a proposed transaction. */
     public void countProposal(int bytes) {
         lastProposalBytes = bytes;
         proposalBytes.add(bytes);
     }
 
-    /** A watch event leaves. */
+    /** Records a sent watch event. */
     public void countEvent(int bytes) {
         sent++;
         watchBytes += bytes;
     }
 
-    /** The answer to a connect request leaves. */
+    /** Records a sent connect response. */
     public void countConnected() {
         sent++;
     }
 
-    /** A request was answered. */
+    /** Records the latency of a completed request. */
     public void latency(long nanos, boolean update) {
         (update ? updateLatency : readLatency).add(nanos);
     }
 
-    /** A client here wants to go on with its session, and the leader is asked. */
+    /** Records that a client is resuming its session, which has to be revalidated with the leader. */
     public void countResumed() {
         resumed++;
     }
 
-    /** A read has found the znode it asked for. */
+    /** Records a read of an existing znode. */
     public void countRead(String path, long replyBytes) {
         reads.add(path, replyBytes);
     }
 
-    /** Counts a transaction by what it writes. */
+    /** Adds the bytes that a transaction writes to the per-namespace statistics. */
     public void countWritten(Txn txn) {
         if (txn instanceof Txn.Create create) {
             countWritten(create.path(), create.data());
@@ -156,19 +156,19 @@ public final class Statistics {
     }
 
     /**
-     * A transaction of a leader has come to this server.
+     * Records the arrival of a proposal from the leader.
      *
-     * @param millis since the leader wrote it down, by the clocks of both
+     * @param millis the time since the leader created the transaction; it depends on the clocks of both servers
      */
     public void proposed(long millis) {
         proposalLatency.add(Math.max(0, millis));
     }
 
     /**
-     * A transaction of an ensemble is applied, as soon as its commit is known here.
+     * Records that a transaction of an ensemble was applied, which happens as soon as this server learns of its commit.
      *
-     * @param millis since the leader wrote it down, by the clocks of both
-     * @param led whether this server leads
+     * @param millis the time since the leader created the transaction; it depends on the clocks of both servers
+     * @param led whether this server is the leader
      */
     public void propagated(long millis, boolean led) {
         long latency = Math.max(0, millis);
@@ -177,9 +177,9 @@ public final class Statistics {
     }
 
     /**
-     * Begins anew, as {@code srst} asks for.
+     * Resets the statistics, for {@code srst}.
      *
-     * @param bytesReceived by all connections since the start
+     * @param bytesReceived the total received from all connections since startup
      */
     public void reset(long bytesReceived) {
         bytesBeforeReset = bytesReceived;
@@ -214,62 +214,62 @@ public final class Statistics {
         connectionsWithoutSessionExpired = 0;
     }
 
-    /** What the consensus measures. Its thread adds. */
+    /** Returns the consensus metrics, which the consensus thread updates. */
     public ConsensusNumbers consensus() {
         return consensus;
     }
 
-    /** For how long the log has not moved. The log thread says when it works. */
+    /** Returns the tracker of log stalls, which the log thread updates. */
     public LogHang logHang() {
         return logHang;
     }
 
-    /** How long the log took to make a batch durable. The log thread adds. */
+    /** Returns the time taken to make each log batch durable. Updated by the log thread. */
     public Summary syncMillis() {
         return syncMillis;
     }
 
-    /** How many transactions one batch had. The log thread adds. */
+    /** Returns the number of transactions per log batch. Updated by the log thread. */
     public Summary syncBatch() {
         return syncBatch;
     }
 
-    /** How long a snapshot took. The thread that writes it adds. */
+    /** Returns the time taken to write each snapshot. Updated by the thread that writes the snapshot. */
     public Summary snapshotMillis() {
         return snapshotMillis;
     }
 
-    /** How many snapshots could not be written, since the start. Any thread. */
+    /** Returns the number of failed snapshots since startup. Thread-safe. */
     public AtomicLong snapshotFailures() {
         return snapshotFailures;
     }
 
-    /** How long it took to make the tree that of a snapshot. The thread that has it done adds. */
+    /** Returns the time taken to restore the tree from a snapshot. Updated by the thread that requests the restore. */
     public Summary restoreMillis() {
         return restoreMillis;
     }
 
-    /** How often that has failed, since the start. Any thread. */
+    /** Returns the number of failed restores since startup. Thread-safe. */
     public AtomicLong restoreFailures() {
         return restoreFailures;
     }
 
-    /** How many were told that a znode was created. */
+    /** Returns the number of watchers notified per znode creation. */
     public Summary createdWatches() {
         return createdWatches;
     }
 
-    /** How many were told that a znode was deleted. */
+    /** Returns the number of watchers notified per znode deletion. */
     public Summary deletedWatches() {
         return deletedWatches;
     }
 
-    /** How many were told that the data of a znode was set. */
+    /** Returns the number of watchers notified per data change. */
     public Summary changedWatches() {
         return changedWatches;
     }
 
-    /** How many were told that the children of a znode are others. */
+    /** Returns the number of watchers notified per change to a znode's children. */
     public Summary childrenWatches() {
         return childrenWatches;
     }
@@ -286,12 +286,12 @@ public final class Statistics {
         return lastResponseBytes;
     }
 
-    /** How many transactions were proposed here. */
+    /** Returns the number of transactions that this server has proposed. */
     public long proposalCount() {
         return proposalBytes.count();
     }
 
-    /** What was proposed here. */
+    /** Returns the sizes of this server's proposals. */
     public ProposalSizes proposalSizes() {
         Values bytes = proposalBytes.values();
         return bytes.count() == 0
@@ -299,23 +299,23 @@ public final class Statistics {
                 : new ProposalSizes(lastProposalBytes, bytes.least(), bytes.greatest());
     }
 
-    /** What {@link #reset} was told last. */
+    /** Returns the byte count passed to the last {@link #reset}. */
     public long bytesBeforeReset() {
         return bytesBeforeReset;
     }
 
     /**
-     * Bytes that all connections have sent since the start. They are never fewer than before: a connection that closes may belong neither to the
-     * open ones nor to those that {@link #countGone} was told of.
+     * Returns the number of bytes received from all connections since startup. The result never decreases, although a
+     * closing connection may briefly be neither open nor reported to {@link #countGone}.
      *
-     * @param ofOpenConnections what the open ones have sent
+     * @param ofOpenConnections the bytes received from the connections that are still open
      */
     public long bytesReceived(long ofOpenConnections) {
         bytesReceived = Math.max(bytesReceived, bytesOfGoneConnections + ofOpenConnections);
         return bytesReceived;
     }
 
-    /** Latencies of all requests. */
+    /** Returns the latency over all requests, both reads and updates. */
     public Latency latency() {
         Values reads = readLatency.values();
         Values updates = updateLatency.values();
@@ -330,7 +330,7 @@ public final class Statistics {
                 Math.max(reads.greatest(), updates.greatest()));
     }
 
-    /** Tells everything by the names of metrics, but for what only the leader of an ensemble has. */
+    /** Writes the statistics under their metric names, except for the consensus metrics and proposal statistics. */
     void writeTo(Measured measured) {
         requests(measured);
         connections(measured);

@@ -24,21 +24,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers four-letter words and closes their connections. Runs on the owner of the state, one piece of an answer in a turn, so that
- * no client waits for a long one; only what the machine is asked for is collected on a thread of its own. An answer goes on as long as its
- * reader takes some of it.
+ * Runs four-letter commands and closes their connections afterward.
+ *
+ * <p>Runs on the state thread and sends one chunk of a response per cycle, so that a long response does not delay other
+ * clients. Only process and host information is collected on a separate thread. A response continues for as long as the
+ * client keeps reading it.
  */
 public final class WordStep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WordStep.class);
-    /** About how long a piece is. */
+    /** The approximate size of a chunk. */
     private static final int PIECE_CHARS = 64 << 10;
-    /** What a reader may leave unread before the next piece waits. */
+    /** The next chunk is delayed while more than this many bytes are unread. */
     private static final long UNREAD_BYTES_MAX = 256 << 10;
 
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
-    /** An answer that fits into the buffers of the system: it leaves, and needs no second look. */
+    /** A response up to this size fits into the socket buffers, so its delivery need not be monitored. */
     private static final long SHORT_BYTES_MAX = 16 << 10;
-    /** For how long a reader may take nothing. The system tells of what it takes in steps of a megabyte. */
+    /** The time for which a client may read nothing. The operating system reports progress in steps of a megabyte. */
     private static final long STUCK_MILLIS = 60_000;
 
     private static final long PAUSE_MILLIS = 20;
@@ -56,8 +58,10 @@ public final class WordStep implements AutoCloseable {
     private boolean paused;
 
     /**
-     * @param ensemble tells a taker where the ensemble stands, {@code null} without one
-     * @param announce has the owner take another turn
+     * Creates the command runner.
+     *
+     * @param ensemble passes the ensemble status to a callback, or {@code null} on a standalone server
+     * @param announce schedules another cycle of the state thread
      */
     public WordStep(
             Machine machine,
@@ -74,10 +78,10 @@ public final class WordStep implements AutoCloseable {
         asking.allowCoreThreadTimeOut(true);
     }
 
-    /** A word whose machine facts have been collected. */
+    /** A pending command whose process and host information has been collected. */
     private record Asked(Asker connection, Word word, MachineFacts machine) {}
 
-    /** An answer on its way. */
+    /** A response in progress. */
     private static final class Answer {
         private final Asker connection;
         private final Iterator<String> pieces;
@@ -90,7 +94,7 @@ public final class WordStep implements AutoCloseable {
             this.readMillis = nowMillis;
         }
 
-        /** Looks how much the reader has left; says whether it has taken nothing for too long. */
+        /** Updates the unread byte count and returns whether the client has read nothing for too long. */
         boolean isStuck(long nowMillis) {
             long unread = connection.transport().pendingBytes();
             if (unread == 0 || unread < unreadBytes) {
@@ -100,7 +104,7 @@ public final class WordStep implements AutoCloseable {
             return nowMillis - readMillis > STUCK_MILLIS;
         }
 
-        /** Sends the next piece. */
+        /** Sends the next chunk. */
         void send() {
             StringBuilder piece = new StringBuilder();
             while (piece.length() < PIECE_CHARS && pieces.hasNext()) {
@@ -111,12 +115,12 @@ public final class WordStep implements AutoCloseable {
         }
     }
 
-    /** Gives the words something to tell about. Called once, before the first connection. */
+    /** Sets the server that the commands report on. Called once, before the first connection is accepted. */
     public void tellAbout(ServerFacts server) {
         facts = server;
     }
 
-    /** A connection asks a word: its first and only one. */
+    /** Starts a command, which is the first and only request on its connection. */
     public void ask(Asker connection, Word word) {
         if (!word.asksMachine()) {
             begin(connection, word, MachineFacts.NOT_ASKED);
@@ -163,7 +167,7 @@ public final class WordStep implements AutoCloseable {
         }
     }
 
-    /** Whether a connection gets an answer that has begun. */
+    /** Returns whether a response to the connection is in progress. */
     public boolean isAnswering(Asker connection) {
         for (Answer answer : unfinished) {
             if (answer.connection == connection) {
@@ -173,7 +177,7 @@ public final class WordStep implements AutoCloseable {
         return false;
     }
 
-    /** A turn ends: goes on with every answer that is not finished. */
+    /** Starts the pending commands and continues all unfinished responses. Called at the end of each cycle. */
     public void goOn() {
         paused = false;
         Asked next;
@@ -188,11 +192,11 @@ public final class WordStep implements AutoCloseable {
         }
     }
 
-    /** Says whether the answer is over. */
+    /** Continues a response and returns whether it has ended. */
     private boolean goOn(Answer answer) {
         if (answer.isStuck(clock.monotonicMillis())) {
-            // With something unread the transport cuts the connection off, and the reader does not take the answer for
-            // complete.
+            // With unread bytes pending, the transport aborts the connection, so the client does not mistake the
+            // response for complete.
             answer.connection.transport().close();
             return true;
         }
@@ -200,7 +204,7 @@ public final class WordStep implements AutoCloseable {
             answer.send();
             announce.run();
         } else if (!answer.pieces.hasNext() && answer.unreadBytes == 0) {
-            // Not before: a transport that closes does not wait long for a slow reader.
+            // Close only after everything has been read: a closing transport does not wait long for a slow client.
             answer.connection.transport().close();
             return true;
         } else {
@@ -209,7 +213,7 @@ public final class WordStep implements AutoCloseable {
         return false;
     }
 
-    /** When a reader that was too slow is looked at again; {@link Long#MAX_VALUE} when there is none. */
+    /** Returns the time at which to check slow clients again, or {@link Long#MAX_VALUE} if there are none. */
     public long nextDeadlineMillis(long nowMillis) {
         return paused ? nowMillis + PAUSE_MILLIS : Long.MAX_VALUE;
     }

@@ -1,6 +1,7 @@
 /**
- * What a running server counts about itself, and how operators are answered: {@link io.zookit.monitoring.Inspection} has the owner of the state
- * look, {@link io.zookit.monitoring.WordStep} answers four-letter words. One thread writes each number; any thread may read it.
+ * Server statistics and the operator interfaces to them. {@link io.zookit.monitoring.Inspection} runs queries on the
+ * state thread, and {@link io.zookit.monitoring.WordStep} runs four-letter commands. Each class states which threads
+ * may update and read its values.
  */
 @NullMarked
 package io.zookit.monitoring;

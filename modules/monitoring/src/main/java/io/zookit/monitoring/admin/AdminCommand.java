@@ -6,55 +6,55 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One command.
+ * An admin server command.
  *
- * @param names how it is called
- * @param needs what must be there for it
- * @param answers answers it, by the owner of the state; parts that may be long are {@link Pieces}
+ * @param names the primary name and the aliases
+ * @param needs the command's prerequisites
+ * @param answers computes the response on the state thread; fields that may be large are {@link Pieces}
  */
 public record AdminCommand(Command names, Set<Need> needs, Function<Asked, CommandAnswer> answers) {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
-    /** What a command needs. */
+    /** A prerequisite of a command. */
     enum Need {
-        /** Clients that are served, if only to read. */
+        /** The server must be serving clients, at least in read-only mode. */
         SERVICE,
-        /** The facts of the machine, which take time to collect. */
+        /** Process and host information, which is slow to collect. */
         MACHINE,
-        /** The configuration and the properties of the process. It takes time to find the secrets among them. */
+        /** The configuration and the system properties. Masking their secrets is slow. */
         SETTINGS,
-        /** What is counted for each observer. */
+        /** The statistics of each observer. */
         OBSERVERS,
-        /** That it is counted anew. */
+        /** A reset of the observer statistics. */
         OBSERVERS_RESET
     }
 
-    /** The answer of a server that does not serve, or not yet. */
+    /** Returns the response of a server that is not serving clients. */
     public static CommandAnswer notServing() {
         return CommandAnswer.failed(NOT_SERVING);
     }
 
-    /** Whether its answer needs the facts of the machine. */
+    /** Returns whether the command needs process and host information. */
     public boolean asksMachine() {
         return needs.contains(Need.MACHINE);
     }
 
-    /** Whether its answer needs the configuration or the properties of the process. */
+    /** Returns whether the command needs the configuration or the system properties. */
     public boolean asksSettings() {
         return needs.contains(Need.SETTINGS);
     }
 
-    /** Whether its answer needs the observers. */
+    /** Returns whether the command needs the observer statistics. */
     public boolean asksObservers() {
         return needs.contains(Need.OBSERVERS) || resetsObservers();
     }
 
-    /** Whether what is counted for each observer begins anew. */
+    /** Returns whether the command resets the observer statistics. */
     public boolean resetsObservers() {
         return needs.contains(Need.OBSERVERS_RESET);
     }
 
-    /** Answers it. The owner of the state, who also takes the pieces. */
+    /** Runs the command. Call on the state thread, which must also fetch any chunked fields of the response. */
     public CommandAnswer answer(Asked asked) {
         boolean serves = asked.facts().serves() || asked.facts().readsOnly();
         return serves || !needs.contains(Need.SERVICE) ? answers.apply(asked) : notServing();

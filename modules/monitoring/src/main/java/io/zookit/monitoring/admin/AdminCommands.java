@@ -19,13 +19,15 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All commands there are. Any thread may look them up. */
+/** The registry of all admin server commands. Lookups are thread-safe. */
 public final class AdminCommands {
     private final Map<String, AdminCommand> byName = new HashMap<>();
     private final List<Command> names = new ArrayList<>();
 
     /**
-     * @param traces the mask that the words {@code gtmk} and {@code stmk} have too
+     * Registers the commands.
+     *
+     * @param traces the trace mask, shared with the four-letter commands {@code gtmk} and {@code stmk}
      */
     public AdminCommands(TraceMask traces) {
         add("configuration conf config", ServerAnswers::configuration, SERVICE, MACHINE);
@@ -65,12 +67,12 @@ public final class AdminCommands {
         all.forEach(name -> byName.put(name, new AdminCommand(command, Set.of(needs), answers)));
     }
 
-    /** How they are called, in order of their names. */
+    /** Returns the names and aliases of all commands, sorted by primary name. */
     public List<Command> names() {
         return List.copyOf(names);
     }
 
-    /** A command by one of its names, {@code null} when there is none. */
+    /** Returns the command with the given name or alias, or {@code null} if there is none. */
     public @Nullable AdminCommand find(String name) {
         return byName.get(name);
     }

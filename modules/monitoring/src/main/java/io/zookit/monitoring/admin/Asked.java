@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a command is answered from.
+ * The context of an admin command: the inputs from which its response is computed.
  *
- * @param facts the server, as its owner sees it
- * @param machine {@link MachineFacts#NOT_ASKED} unless the command needs them
- * @param process what is known of the process without asking files
- * @param observers none unless the command needs them
- * @param parameters what was asked with the command, by name
+ * @param facts the state thread's view of the server
+ * @param machine process and host information; {@link MachineFacts#NOT_ASKED} unless the command needs it
+ * @param process process information that requires no file access
+ * @param observers the observer statistics; empty unless the command needs them
+ * @param parameters the request parameters by name
  */
 public record Asked(
         ServerFacts facts,

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that tell of clients. Their fields are those of Apache ZooKeeper 3.9, in its order. */
+/** Admin commands that report on clients. Field names and order match Apache ZooKeeper 3.9. */
 final class ClientAnswers {
     private ClientAnswers() {}
 
@@ -22,9 +22,9 @@ final class ClientAnswers {
     }
 
     /**
-     * Some of the connections.
+     * Returns the connections of either the TLS-only port or the other client ports.
      *
-     * @param secure whether those that came to the port for TLS alone, or the others
+     * @param secure true for the connections of the TLS-only port
      */
     private static Stream<ConnectionFacts> connections(Asked asked, boolean secure) {
         int securePort = asked.process().securePort();
@@ -80,7 +80,7 @@ final class ClientAnswers {
     static CommandAnswer dump(Asked asked) {
         ServerFacts facts = asked.facts();
         Map<Long, List<Long>> byExpiry = facts.sessionsByExpiry();
-        // Where another server watches over sessions, this one does not know when they end.
+        // The expiry times are unknown here if another server tracks the sessions.
         Map<Long, List<Long>> known = byExpiry == null ? Map.of() : byExpiry;
         return new Fields()
                 .put(

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that tell of the ensemble. Their fields are those of Apache ZooKeeper 3.9, in its order. */
+/** Admin commands that report on the ensemble. Field names and order match Apache ZooKeeper 3.9. */
 final class EnsembleAnswers {
     private EnsembleAnswers() {}
 
@@ -107,7 +107,7 @@ final class EnsembleAnswers {
         return addresses.stream().map(MemberLine.Address::host).distinct().toList();
     }
 
-    /** They are this server's own: a client that gets this answer has reached it, and it has reached itself. */
+    /** Describes this server's own addresses. They are all reported as reachable, without a probe. */
     private static Map<String, @Nullable Object> addresses(List<MemberLine.Address> addresses) {
         List<String> all = texts(addresses);
         List<Integer> ports =

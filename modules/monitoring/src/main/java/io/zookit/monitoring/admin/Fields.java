@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Facts by their names, in the order in which they are put. */
+/** Builds the named fields of a response, in insertion order. */
 final class Fields {
     private final Map<String, @Nullable Object> facts = new LinkedHashMap<>();
 

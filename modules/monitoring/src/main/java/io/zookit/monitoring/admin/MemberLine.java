@@ -5,25 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the standard text of an ensemble's members: {@code server.1=host:2888:3888:participant;host:2181}.
+ * A parsed server line of an ensemble configuration, such as {@code server.1=host:2888:3888:participant;host:2181}.
  *
- * @param id the number of the member
- * @param quorum where it talks to the others
- * @param election where it votes
- * @param votes whether it is no observer
- * @param clients where its clients connect, as the line has it; empty when it does not say
+ * @param id the server ID
+ * @param quorum the addresses for quorum traffic
+ * @param election the addresses for leader election
+ * @param votes true for a participant, false for an observer
+ * @param clients the client address as written in the line; empty if the line has none
  */
 record MemberLine(long id, List<Address> quorum, List<Address> election, boolean votes, String clients) {
     private static final String SERVER = "server.";
 
-    /** A host and a port. An IPv6 address has its brackets. */
+    /** A host and a port. An IPv6 address keeps its brackets. */
     record Address(String host, int port) {
         String text() {
             return host + ":" + port;
         }
     }
 
-    /** All members of a text, in its order; none without one. */
+    /** Parses all server lines of a configuration, in order. Returns an empty list for {@code null}. */
     static List<MemberLine> all(@Nullable String text) {
         return text == null
                 ? List.of()

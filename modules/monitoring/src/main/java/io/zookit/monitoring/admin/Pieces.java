@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an answer that may be long: a list, or a map when its pieces are entries. Each piece is made when it is taken, and only some
- * are taken in one turn of the owner of the state, so that no client waits for a long answer.
+ * A chunked result: a response field that may be large, such as a list or a map. Elements are computed lazily, and only
+ * a limited number per cycle of the state thread, so that a large response does not delay clients.
  */
 public final class Pieces {
-    /** What one answer may have in all, so that it does not fill the heap. The four-letter words have no such bound. */
+    /** The maximum number of elements in one field, to bound heap use. Four-letter commands have no such limit. */
     static final int PIECES_MAX = 200_000;
 
     private static final int PIECES_PER_TURN = 500;
@@ -43,18 +43,19 @@ public final class Pieces {
     }
 
     /**
-     * What comes of many pieces.
+     * Creates a field whose value is an aggregate of many elements.
      *
-     * @param sum makes it, on the thread that has asked
+     * @param sum computes the aggregate, on the requesting thread
      */
     static Pieces summedUp(Stream<?> pieces, Function<List<Object>, Object> sum) {
         return new Pieces(pieces, sum);
     }
 
     /**
-     * Takes all pieces of an answer.
+     * Fetches all chunks and returns the complete response. If a field exceeds the size limit, it is truncated and the
+     * response carries an error.
      *
-     * @param owner has the owner of the state do a step, waits for it and tells what it has returned
+     * @param owner runs a step on the state thread, waits for it and returns its result
      */
     public static CommandAnswer completed(CommandAnswer answer, Predicate<BooleanSupplier> owner) {
         Map<String, @Nullable Object> facts = new LinkedHashMap<>(answer.facts());
@@ -74,12 +75,12 @@ public final class Pieces {
         return new CommandAnswer(facts, error);
     }
 
-    /** Says whether there may be more. */
+    /** Fetches the next chunk and returns whether any elements are left over. */
     private boolean takeSome() {
         for (int left = PIECES_PER_TURN; left > 0 && size < PIECES_MAX && rest.hasNext(); left--) {
             Object piece = rest.next();
             size++;
-            // One entry can exceed the limit alone, such as a session with all its watches.
+            // One entry can exceed the limit by itself, such as a session with all its watches.
             if (piece instanceof Map.Entry<?, ?> entry && entry.getValue() instanceof Collection<?> values) {
                 int kept = Math.min(values.size(), PIECES_MAX - size);
                 size += kept;

@@ -3,12 +3,13 @@ package io.zookit.monitoring.admin;
 import java.util.Map;
 
 /**
- * What a process knows of itself without asking files. Configuration and properties are empty for a command that does not show them.
+ * Process information that requires no file access. The configuration and the properties are empty unless the command
+ * reports them.
  *
- * @param startConfiguration the lines it was started with, without secrets
- * @param properties the properties of its Java, without secrets
- * @param clientAddress where clients connect, {@code host:port}
- * @param securePort the port for clients by TLS alone; -1 for none
+ * @param startConfiguration the startup configuration, with secrets masked
+ * @param properties the system properties, with secrets masked
+ * @param clientAddress the client address as {@code host:port}
+ * @param securePort the TLS-only client port, or -1 if there is none
  */
 public record ProcessFacts(
         String startConfiguration, Map<String, String> properties, String clientAddress, int securePort) {}

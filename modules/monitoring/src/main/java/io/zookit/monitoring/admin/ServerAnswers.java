@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that tell of the server itself. Their fields are those of Apache ZooKeeper 3.9, in its order. */
+/** Admin commands that report on the server itself. Field names and order match Apache ZooKeeper 3.9. */
 final class ServerAnswers {
-    /** The way in which digests are made; there has been no other since it has a number. */
+    /** The version of the digest algorithm, which has not changed since it was first numbered. */
     private static final int DIGEST_VERSION = 2;
 
-    /** The names of numbers, here and in the word {@code conf}. */
+    /** Maps the numeric fields of the configuration response to their names in the output of {@code conf}. */
     private static final Map<String, String> NUMBERS = numbers();
 
     private static final long MILLIS_PER_SECOND = 1000;
@@ -136,7 +136,7 @@ final class ServerAnswers {
         return statisticsOf(asked).answer();
     }
 
-    /** The fields with which {@code stats} begins too. */
+    /** Returns the fields of {@code server_stats}, which are also the first fields of {@code stats}. */
     static Fields statisticsOf(Asked asked) {
         ServerFacts facts = asked.facts();
         Map<String, Number> metrics = facts.metrics(asked.machine());

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The command {@code top}, which Apache ZooKeeper does not have: the paths, clients and users with most of everything. */
+/**
+ * The {@code top} command, which lists the paths, clients and users with the highest load. Apache ZooKeeper has no such
+ * command.
+ */
 final class TopAnswers {
     private static final int COUNT = 10;
     private static final int COUNT_MAX = 100;
@@ -44,7 +47,7 @@ final class TopAnswers {
         return fields.answer();
     }
 
-    /** The connections are walked a part at a time, and summed by the thread that has asked. */
+    /** Sums watch counts by name. The connections are read in chunks and summed on the requesting thread. */
     private static Pieces watches(Asked asked, int count, Function<Watcher, List<String>> names) {
         return Pieces.summedUp(asked.facts().watchers(), watchers -> {
             Map<String, Long> sums = new HashMap<>();

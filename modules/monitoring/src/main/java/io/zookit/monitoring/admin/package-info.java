@@ -1,4 +1,4 @@
-/** What operators can ask by the commands of ZooKeeper's admin server: each command with its answer, as values. */
+/** The commands of ZooKeeper's admin server. Responses are plain values, independent of HTTP and JSON. */
 @NullMarked
 package io.zookit.monitoring.admin;
 

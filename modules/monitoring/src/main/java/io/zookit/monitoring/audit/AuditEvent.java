@@ -5,18 +5,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event as a line: {@code name=value} pairs with tabs between them, in the order of Apache ZooKeeper's audit log; what an event does not have
- * is left out.
+ * An audit event, formatted as one line of tab-separated {@code name=value} pairs in the field order of Apache
+ * ZooKeeper's audit log. Absent fields are omitted.
  *
- * <p>A value may be any text that a client has sent. Control characters in it are written as <code>&#92;u000a</code>, so that no value can end
- * the line or look like another field.
+ * <p>A value may be arbitrary client input. Control characters are written as Java Unicode escapes, so that a value
+ * cannot end the line or forge another field.
  */
 final class AuditEvent {
-    /** What came of it. */
+    /** The result of the audited operation. */
     enum Result {
         SUCCESS,
         FAILURE,
-        /** It has begun, and the server will not be there to tell of the end. */
+        /** The operation has started, and the server will no longer be running to log its result. */
         INVOKED
     }
 

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes who has changed what. A line is written before the client gets its answer, so that no client knows of a change that the log does not
- * have. Any thread.
+ * The audit log, which records each change and the user who made it. A write is logged before its client receives the
+ * response, so every acknowledged write is in the log. Thread-safe.
  */
 public final class AuditLog {
-    /** The logger of Apache ZooKeeper's server, by which people's configuration of the log directs these lines. */
+    /** The logger name that Apache ZooKeeper uses, so that existing logging configurations route these lines. */
     public static final String LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
     private final @Nullable Target target;
@@ -21,22 +21,22 @@ public final class AuditLog {
         this.serverUser = serverUser;
     }
 
-    /** Takes the lines. */
+    /** The destination of audit lines. */
     @FunctionalInterface
     public interface Target {
         void write(boolean failed, String line);
     }
 
-    /** Nothing is written. */
+    /** Returns a disabled audit log. */
     public static AuditLog off() {
         return new AuditLog(null, "");
     }
 
     /**
-     * Lines go to a logger: failures as errors, all others as information.
+     * Returns an audit log that writes to a logger, with failures at ERROR level and all other events at INFO level.
      *
-     * @param logger its name
-     * @param serverUser the user that the server's own doings are put down to
+     * @param logger the logger name
+     * @param serverUser the user name recorded for the server's own actions
      */
     public static AuditLog to(String logger, String serverUser) {
         org.slf4j.Logger log = LoggerFactory.getLogger(logger);
@@ -51,27 +51,27 @@ public final class AuditLog {
                 serverUser);
     }
 
-    /** Lines go somewhere else. */
+    /** Returns an audit log that writes to a custom destination. */
     public static AuditLog to(Target target, String serverUser) {
         return new AuditLog(target, serverUser);
     }
 
-    /** Whether anything is written; nothing needs to be found out for the other methods when not. */
+    /** Returns whether auditing is enabled. If it is not, callers can skip preparing events. */
     public boolean isOn() {
         return target != null;
     }
 
-    /** The server accepts clients. */
+    /** Records that the server has started accepting clients. */
     public void serverStarted() {
         server("serverStart", Result.SUCCESS);
     }
 
-    /** The server could not start. */
+    /** Records that startup failed. */
     public void serverFailedToStart() {
         server("serverStart", Result.FAILURE);
     }
 
-    /** The server begins to stop. */
+    /** Records that shutdown has begun. */
     public void serverStops() {
         server("serverStop", Result.INVOKED);
     }
@@ -80,7 +80,10 @@ public final class AuditLog {
         write(new AuditEvent().with("user", serverUser).with("operation", operation), result);
     }
 
-    /** A session ends, and these ephemerals with it. Each member of an ensemble writes that, as Apache ZooKeeper's do. */
+    /**
+     * Records the deletion of a session's ephemeral znodes when the session ends. As in Apache ZooKeeper, every member
+     * of an ensemble logs this.
+     */
     public void sessionEnds(long sessionId, Collection<String> ephemerals) {
         for (String path : ephemerals) {
             write(

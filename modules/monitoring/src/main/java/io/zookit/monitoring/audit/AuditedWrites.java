@@ -21,16 +21,19 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the audit log what the clients of this server have written, or could not write. Which fields an event has is as in Apache ZooKeeper's
- * log: the ACL of setACL alone, and of a part of a multi no type when its name was completed or it has a time to live. Runs on the owner of
- * the state.
+ * Writes audit events for the successful and failed writes of this server's clients. Runs on the state thread.
+ *
+ * <p>The fields match Apache ZooKeeper's audit log: only setACL logs an ACL, and a create within a multi has no znode
+ * type if it is sequential or has a TTL.
  */
 public final class AuditedWrites {
     private final AuditLog log;
     private final AccessControl access;
 
     /**
-     * @param access knows which part of an identity may be shown
+     * Creates an auditor that writes to the given log.
+     *
+     * @param access determines which part of an identity may be logged
      */
     public AuditedWrites(AuditLog log, AccessControl access) {
         this.log = log;
@@ -38,9 +41,9 @@ public final class AuditedWrites {
     }
 
     /**
-     * A write is decided and applied.
+     * Audits a write after its outcome has been applied.
      *
-     * @param request what was asked for; {@code null} when it could not be decoded
+     * @param request the request body; {@code null} if it could not be decoded
      */
     public void decided(
             Caller caller, PeerFacts peer, OpCode operation, @Nullable RequestBody request, Outcome outcome) {
@@ -63,7 +66,7 @@ public final class AuditedWrites {
         write(client, name, path, type, acl, done);
     }
 
-    /** Who has asked, as the lines tell it. */
+    /** The fields that identify the requesting client in an audit line. */
     private record Client(String session, @Nullable String users, String address) {}
 
     private void write(
@@ -115,7 +118,7 @@ public final class AuditedWrites {
         return mode == null ? null : mode.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The name of an operation in the log; {@code null} for one that is not told. */
+    /** Returns the name of an operation in the audit log, or {@code null} if the operation is not audited. */
     private static @Nullable String name(OpCode operation) {
         return switch (operation) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> "create";

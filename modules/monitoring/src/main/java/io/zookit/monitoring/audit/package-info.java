@@ -1,6 +1,6 @@
 /**
- * Who changed what, in the form of Apache ZooKeeper's audit log: {@link io.zookit.monitoring.audit.AuditLog} writes the lines, {@code AuditedWrites}
- * says which writes of clients are told.
+ * Audit logging in Apache ZooKeeper's format. {@link io.zookit.monitoring.audit.AuditLog} writes the lines, and
+ * {@code AuditedWrites} selects the client writes to record.
  */
 @NullMarked
 package io.zookit.monitoring.audit;

@@ -1,19 +1,22 @@
 package io.zookit.monitoring.metrics;
 
-/** Ranges of whole numbers: each number below 16 for itself, greater ones by the sixteenth part of a power of two. */
+/**
+ * Log-linear histogram buckets. Each value below 16 has its own bucket; above that, the range between two powers of two
+ * is divided into 16 buckets.
+ */
 final class Buckets {
     private static final int STEPS_LOG2 = 4;
     private static final int STEPS = 1 << STEPS_LOG2;
 
-    /** How many there are. */
+    /** The number of buckets. */
     static final int COUNT = STEPS + (Long.SIZE - 1 - STEPS_LOG2) * STEPS;
 
     private Buckets() {}
 
     /**
-     * The bucket of a value.
+     * Returns the bucket index of a value.
      *
-     * @param value not negative
+     * @param value a non-negative value
      */
     static int of(long value) {
         if (value < STEPS) {
@@ -24,7 +27,7 @@ final class Buckets {
         return STEPS + (log2 - STEPS_LOG2) * STEPS + step;
     }
 
-    /** The least value of a bucket. */
+    /** Returns the smallest value in a bucket. */
     static long least(int bucket) {
         if (bucket < STEPS) {
             return bucket;

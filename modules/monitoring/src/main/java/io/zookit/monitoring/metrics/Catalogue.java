@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All metrics there are, in the order in which {@code mntr} of Apache ZooKeeper prints them, then our own. They stand in the file
- * {@code metrics.txt}, one a line.
+ * The definitions of all metrics, read from {@code metrics.txt}, one per line. Apache ZooKeeper's metrics come first,
+ * in the order of its {@code mntr} output, followed by Zookit's own.
  */
 public final class Catalogue {
     private static final String FILE = "metrics.txt";
@@ -21,10 +21,10 @@ public final class Catalogue {
 
     private volatile @Nullable List<CatalogueEntry> read;
 
-    /** The file is read when metrics are first asked for, and no start waits for it. */
+    /** Creates the catalog. The file is read on first use, so that it does not delay startup. */
     public Catalogue() {}
 
-    /** All lines, in order. Any thread. */
+    /** Returns all entries in file order. Thread-safe. */
     List<CatalogueEntry> entries() {
         List<CatalogueEntry> known = read;
         if (known == null) {
@@ -50,9 +50,10 @@ public final class Catalogue {
     }
 
     /**
-     * Takes in what others have measured: the sum of what several know under one name, or the least of it where the catalogue says so.
+     * Adds externally measured values. Several values of one metric are summed, unless the catalog specifies the
+     * minimum.
      *
-     * @param numbers by name; a name that is not in the catalogue is left out
+     * @param numbers the values by metric name; names that are not in the catalog are ignored
      */
     public void takeIn(Measured measured, Map<String, List<Double>> numbers) {
         for (CatalogueEntry entry : numbers.isEmpty() ? List.<CatalogueEntry>of() : entries()) {
@@ -66,7 +67,10 @@ public final class Catalogue {
         }
     }
 
-    /** The lines of {@code mntr} without {@code zk_}: a name and a number. A summary has five or nine of them. */
+    /**
+     * Returns the values of {@code mntr} by name, without the {@code zk_} prefix. A summary yields five values, or nine
+     * with percentiles.
+     */
     public Map<String, Number> lines(Measured measured) {
         Map<String, Number> lines = new LinkedHashMap<>();
         for (CatalogueEntry entry : entries()) {
@@ -93,8 +97,8 @@ public final class Catalogue {
     }
 
     /**
-     * Programs that read these lines take a name for one word, and some of them refuse all lines for one that is not. Keys that become the same
-     * word, as those of other scripts do, are told together.
+     * Makes a key safe for use in a metric name. Parsers expect a name to be a single word, and some reject the whole
+     * output otherwise. Keys that map to the same word, as non-Latin keys can, are reported together.
      */
     private static String word(String key) {
         return NO_WORD.matcher(key).replaceAll("_");

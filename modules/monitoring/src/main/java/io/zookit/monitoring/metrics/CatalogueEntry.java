@@ -3,14 +3,14 @@ package io.zookit.monitoring.metrics;
 import io.zookit.spi.metrics.Metric;
 
 /**
- * One metric there is.
+ * The definition of a metric.
  *
- * @param name as ZooKeeper spells it
- * @param percentiles for a summary, whether its higher quantiles are told too
- * @param keyed whether its numbers have a key each
- * @param optional whether it is left out while there is nothing to tell: on a follower, what only a leader has
- * @param least whether of several numbers the least counts, and not their sum
- * @param meaning one sentence
+ * @param name the name, spelled as in ZooKeeper
+ * @param percentiles for a summary, whether the higher quantiles are also reported
+ * @param keyed whether the metric has separate values per key
+ * @param optional whether the metric is omitted when it is not measured, such as a leader metric on a follower
+ * @param least whether several values are combined by taking the minimum instead of the sum
+ * @param meaning a one-sentence description
  */
 record CatalogueEntry(
         String name,
@@ -21,9 +21,9 @@ record CatalogueEntry(
         boolean least,
         String meaning) {
     /**
-     * Reads a line of the catalogue: {@code summary,percentiles,keyed ack_latency What it means.}
+     * Parses a catalog line, such as {@code summary,percentiles,keyed ack_latency Description.}
      *
-     * @throws IllegalArgumentException when it has another form
+     * @throws IllegalArgumentException if the line is malformed
      */
     static CatalogueEntry parse(String line) {
         String[] parts = line.split(" ", 3);

@@ -4,24 +4,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A {@link Summary} for each key, as one thread adds them. The number of keys is bounded: what comes after that has one key together. */
+/**
+ * One {@link Summary} per key. The number of keys is bounded; further keys share one overflow summary. Only one thread
+ * adds values; any thread may read them.
+ */
 public final class KeyedSummaries {
     static final int KEYS_MAX = 100;
     static final String OTHERS = "(others)";
 
     private volatile Term term = new Term(0);
 
-    /** None yet. */
+    /** Creates an empty set of summaries. */
     public KeyedSummaries() {}
 
-    /** The time between two resets. Each has a map of its own, so that no summary of one term stands in the next. */
+    /** The period between two resets. Each period has its own map, so that no summary survives a reset. */
     private record Term(int resets, Map<String, Summary> byKey) {
         Term(int resets) {
             this(resets, new ConcurrentHashMap<>());
         }
     }
 
-    /** The summary of a key. Called by the thread that adds. */
+    /** Returns the summary for a key, creating it if necessary. Call only from the thread that adds values. */
     public Summary of(String key) {
         Term now = term;
         Summary known = now.byKey.get(key);
@@ -31,17 +34,17 @@ public final class KeyedSummaries {
         return now.byKey.computeIfAbsent(now.byKey.size() < KEYS_MAX ? key : OTHERS, unused -> new Summary(now.resets));
     }
 
-    /** Forgets all values and keys. One thread at a time. */
+    /** Discards all values and keys. Must not be called by two threads concurrently. */
     public void reset() {
         term = new Term(term.resets + 1);
     }
 
-    /** How many values there are in all. */
+    /** Returns the total number of values over all keys. */
     public long count() {
         return term.byKey.values().stream().mapToLong(Summary::count).sum();
     }
 
-    /** Everything that is known now, in order of the keys. */
+    /** Returns a snapshot of every summary, sorted by key. */
     public Map<String, Values> values() {
         Map<String, Values> values = new TreeMap<>();
         term.byKey.forEach((key, summary) -> values.put(key, summary.values()));

@@ -3,35 +3,38 @@ package io.zookit.monitoring.metrics;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What was measured, at one moment, by the names of the {@link Catalogue}. Filled by one thread, then read by another. */
+/**
+ * A snapshot of measurements, keyed by the metric names of the {@link Catalogue}. Not thread-safe; one thread fills it
+ * and then hands it to another.
+ */
 public final class Measured {
     private final Map<String, Number> numbers = new HashMap<>();
     private final Map<String, Map<String, Values>> values = new HashMap<>();
 
-    /** Nothing yet. */
+    /** Creates an empty snapshot. */
     public Measured() {}
 
-    /** A gauge or a counter. */
+    /** Sets the value of a gauge or counter. */
     public void put(String name, Number number) {
         numbers.put(name, number);
     }
 
-    /** A summary. */
+    /** Stores the current values of a summary. */
     public void put(String name, Summary summary) {
         put(name, Map.of("", summary.values()));
     }
 
-    /** A summary for each key; of a metric without keys, the one whose key is empty. */
+    /** Stores one summary per key. A metric without keys uses the empty key. */
     public void put(String name, Map<String, Values> byKey) {
         values.put(name, byKey);
     }
 
-    /** The number, or 0 for one that was not measured. */
+    /** Returns the value of a gauge or counter, or 0 if it was not measured. */
     Number number(String name) {
         return numbers.getOrDefault(name, 0L);
     }
 
-    /** The values by key. */
+    /** Returns the values of a summary by key. */
     Map<String, Values> values(String name) {
         return values.getOrDefault(name, Map.of());
     }

@@ -2,21 +2,24 @@ package io.zookit.monitoring.metrics;
 
 import java.util.Map;
 
-/** Bytes by the first name of a path: {@code app} for {@code /app/lock}. Long names are cut. Kept by one thread. */
+/**
+ * Byte counts per namespace, which is the first element of a path: {@code app} for {@code /app/lock}. Long names are
+ * truncated. Not thread-safe.
+ */
 public final class Namespaces {
     private final KeyedSummaries summaries = new KeyedSummaries();
-    /** Most requests go where the one before went. */
+    /** Caches the last namespace, because consecutive requests usually share it. */
     private String lastName = "";
 
     private Summary last = new Summary();
 
-    /** Nothing yet. */
+    /** Creates empty counts. */
     public Namespaces() {}
 
     /**
-     * Counts a request that reached a znode.
+     * Records a request for a znode.
      *
-     * @param path of the znode; the root belongs to no namespace
+     * @param path the znode's path; the root belongs to no namespace and is ignored
      */
     public void add(String path, long bytes) {
         int end = path.indexOf('/', 1);
@@ -31,13 +34,13 @@ public final class Namespaces {
         last.add(bytes);
     }
 
-    /** Forgets everything. */
+    /** Discards all counts. */
     public void reset() {
         summaries.reset();
         lastName = "";
     }
 
-    /** Everything that is known now, in order of the names. */
+    /** Returns a snapshot of the counts, sorted by namespace. */
     public Map<String, Values> values() {
         return summaries.values();
     }

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What metrics plugins get. Quantiles are those of the last minutes, as a chart of them would otherwise stand still after some days: they
- * come from the difference to what was known at an earlier question, so that requests pay nothing for it.
+ * Converts measurements to the samples that metrics plugins export.
  *
- * <p>Any thread; one question at a time.
+ * <p>Quantiles cover only the last few minutes; over the whole uptime they would stop changing after a few days. They
+ * are computed from the difference to the histogram saved by an earlier call, which adds no cost to requests.
+ *
+ * <p>Thread-safe; calls are serialized.
  */
 public final class Samples {
-    /** Quantiles cover this time, and at most twice of it when metrics are asked for at least that often. */
+    /** The quantile window. Quantiles cover one to two windows, provided that metrics are read at least this often. */
     static final long SPAN_MILLIS = 300_000;
 
     private static final List<Double> QUANTILES = List.of(0.5);
@@ -27,15 +29,15 @@ public final class Samples {
     private Map<String, Values> newer = new HashMap<>();
     private long newerMillis;
 
-    /** What the numbers of a catalogue are told by. */
+    /** Creates a converter for the metrics of a catalog. */
     public Samples(Catalogue catalogue) {
         this.catalogue = catalogue;
     }
 
     /**
-     * All metrics, in the order of the catalogue.
+     * Returns all metrics in catalog order.
      *
-     * @param nowMillis when they were measured, on the monotonic clock
+     * @param nowMillis the time of the measurement on the monotonic clock
      */
     public synchronized List<Metric> of(Measured measured, long nowMillis) {
         Map<String, Values> now = new HashMap<>();

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Number, sum, extremes and spread of some values. One thread adds, by plain steps in memory of its own; any thread may read, and sees
- * numbers that were right a moment ago.
+ * The count, sum, minimum, maximum and histogram of a series of values. Only one thread adds values, so it needs no
+ * locks or atomic read-modify-write operations. Any thread may read, and may see slightly stale values.
  */
 public final class Summary {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -15,7 +15,7 @@ public final class Summary {
     private final AtomicLong sum = new AtomicLong();
     private final AtomicLong min = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong max = new AtomicLong();
-    /** Made for the first value, as many summaries never get one. What shows the count shows this too. */
+    /** Allocated on the first value, because many summaries stay empty. The write to the count publishes it. */
     private long @Nullable [] buckets;
 
     private int resets;
@@ -26,21 +26,21 @@ public final class Summary {
         this.resets = resets;
     }
 
-    /** Values that are told as they are added. */
+    /** Creates a summary that reports values in the unit in which they are added. */
     public Summary() {
         this(0);
     }
 
     /**
-     * The same, in the place of a summary that was thrown away.
+     * Creates a summary that replaces one discarded by a reset.
      *
-     * @param resets how often that has happened: what was read of the older one is then known as such
+     * @param resets the number of resets so far, which distinguishes its snapshots from those of the old summary
      */
     Summary(int resets) {
         this(1, resets);
     }
 
-    /** Values that are added in nanoseconds and told in milliseconds. */
+    /** Returns a summary that takes values in nanoseconds and reports them in milliseconds. */
     public static Summary ofNanos() {
         return new Summary(NANOS_PER_MILLI, 0);
     }
@@ -48,7 +48,7 @@ public final class Summary {
     /**
      * Adds a value.
      *
-     * @param value not negative
+     * @param value a non-negative value
      */
     public void add(long value) {
         if (resetWanted) {
@@ -58,7 +58,7 @@ public final class Summary {
             buckets = new long[Buckets.COUNT];
         }
         buckets[Buckets.of(value)]++;
-        // Only this thread writes, so plain steps do; the order makes the count the last to show.
+        // There is a single writer, so ordered stores suffice. The count is written last to publish the rest.
         sum.lazySet(sum.getPlain() + value);
         if (value < min.getPlain()) {
             min.lazySet(value);
@@ -79,17 +79,20 @@ public final class Summary {
         resetWanted = false;
     }
 
-    /** Forgets all values, now for readers and before the next one for the thread that adds. Any thread. */
+    /**
+     * Discards all values. Readers see the reset immediately; the writer clears its state before it adds the next
+     * value. Thread-safe.
+     */
     public void reset() {
         resetWanted = true;
     }
 
-    /** How many values there are. */
+    /** Returns the number of values. */
     public long count() {
         return resetWanted ? 0 : count.get();
     }
 
-    /** Everything that is known now. */
+    /** Returns a snapshot of the summary. */
     public Values values() {
         long counted = count();
         long[] spread = buckets;

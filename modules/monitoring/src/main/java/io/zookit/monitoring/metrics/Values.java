@@ -1,42 +1,42 @@
 package io.zookit.monitoring.metrics;
 
 /**
- * What a {@link Summary} knew at one moment. Immutable; its arrays are never changed.
+ * A snapshot of a {@link Summary}. Immutable; the array is never modified.
  *
- * @param count how many values there were
- * @param sum of all, in the unit in which they were added, as are the next two
- * @param min 0 for none
- * @param max 0 for none
- * @param unit how many of these units make one of those that are told
- * @param buckets how many values fell into each of the {@link Buckets}; empty for none
- * @param resets how often the summary had begun anew
+ * @param count the number of values
+ * @param sum the sum, in the recording unit
+ * @param min the minimum, in the recording unit; 0 if there are no values
+ * @param max the maximum, in the recording unit; 0 if there are no values
+ * @param unit the number of recording units per reporting unit
+ * @param buckets the number of values in each of the {@link Buckets}; empty if there are no values
+ * @param resets the number of times the summary had been reset
  */
 public record Values(long count, long sum, long min, long max, long unit, long[] buckets, int resets) {
-    /** The mean, 0 when there is no value. */
+    /** Returns the mean in the reporting unit, or 0 if there are no values. */
     public double average() {
         return count == 0 ? 0 : (double) sum / count / unit;
     }
 
-    /** The sum with its decimals. */
+    /** Returns the sum in the reporting unit, including its fraction. */
     double total() {
         return (double) sum / unit;
     }
 
-    /** The least value, whole. */
+    /** Returns the minimum in the reporting unit, rounded down. */
     public long least() {
         return min / unit;
     }
 
-    /** The greatest value, whole. */
+    /** Returns the maximum in the reporting unit, rounded down. */
     public long greatest() {
         return max / unit;
     }
 
     /**
-     * The value that this part of all did not exceed, up to the width of a bucket.
+     * Returns a quantile in the reporting unit, accurate to the width of a bucket.
      *
-     * @param part above 0, at most 1
-     * @return {@link Double#NaN} when there is no value
+     * @param part the fraction of values, greater than 0 and at most 1
+     * @return the quantile, or {@link Double#NaN} if there are no values
      */
     public double quantile(double part) {
         long all = 0;
@@ -55,9 +55,9 @@ public record Values(long count, long sum, long min, long max, long unit, long[]
     }
 
     /**
-     * How many values were at least this great, up to the width of a bucket.
+     * Returns the number of values at or above a threshold, accurate to the width of a bucket.
      *
-     * @param value in the unit in which values are added
+     * @param value the threshold, in the recording unit
      */
     public long countFrom(long value) {
         long found = 0;
@@ -67,13 +67,13 @@ public record Values(long count, long sum, long min, long max, long unit, long[]
         return found;
     }
 
-    /** The same, rounded; 0 when there is no value. */
+    /** Returns a quantile rounded to an integer, or 0 if there are no values. */
     public long wholeQuantile(double part) {
         // NaN is rounded to 0.
         return Math.round(quantile(part));
     }
 
-    /** These values and others of the same unit together. */
+    /** Merges this snapshot with another that has the same unit. */
     Values plus(Values other) {
         if (count == 0 || other.count == 0) {
             return count == 0 ? other : this;
@@ -92,7 +92,10 @@ public record Values(long count, long sum, long min, long max, long unit, long[]
                 resets);
     }
 
-    /** How the values are spread that have come after an earlier moment; all of them when there was a reset between. */
+    /**
+     * Returns a snapshot whose histogram holds only the values added since an earlier snapshot. If there was a reset in
+     * between, the histogram holds all values.
+     */
     Values bucketsSince(Values earlier) {
         if (earlier.buckets.length == 0 || earlier.resets != resets || buckets.length == 0) {
             return this;

@@ -1,4 +1,4 @@
-/** Numbers for monitoring: how they are gathered without a cost for requests, and the names under which they are told. */
+/** Metric summaries with low overhead on the request path, and the catalog of metric names. */
 @NullMarked
 package io.zookit.monitoring.metrics;
 

@@ -5,24 +5,27 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The keys with the greatest values among those that were offered. Values change: {@link #renew} looks at them again.
+ * A top-k tracker that keeps the keys with the largest values among those offered. Values change over time;
+ * {@link #renew} refreshes them.
  *
- * @param <K> the keys
+ * @param <K> the key type
  */
 final class Greatest<K> {
     private final int max;
     private final Map<K, Long> values = new HashMap<>();
-    /** No value is smaller, while all places are taken. */
+    /** A lower bound of the tracked values, valid while the tracker is full. */
     private long least;
 
     /**
-     * @param max how many keys are kept
+     * Creates an empty tracker.
+     *
+     * @param max the maximum number of keys to keep
      */
     Greatest(int max) {
         this.max = max;
     }
 
-    /** Takes a key with its value now. */
+    /** Offers a key with its current value. */
     void offer(K key, long value) {
         if (value <= 0 || (values.size() == max && value <= least && !values.containsKey(key))) {
             return;
@@ -47,14 +50,14 @@ final class Greatest<K> {
                 .getKey();
     }
 
-    /** Looks at all values again, and forgets the keys that have none any more. */
+    /** Refreshes all values and removes the keys whose value is no longer positive. */
     void renew(ToLongFunction<K> valueNow) {
         values.replaceAll((key, value) -> valueNow.applyAsLong(key));
         values.values().removeIf(value -> value <= 0);
         least = 0;
     }
 
-    /** The keys with the values that were seen last. */
+    /** Returns the keys with their last observed values. */
     Map<K, Long> values() {
         return Map.copyOf(values);
     }

@@ -7,22 +7,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The keys with the greatest sums among any number of keys, in bounded memory: Space-Saving (Metwally, Agrawal, El Abbadi: Efficient computation of
- * frequent and top-k elements in data streams, 2005). A key without a counter takes over the smallest one, with what is on it, and remembers that
- * as its possible error.
+ * Finds the keys with the largest sums among any number of keys, in bounded memory. Implements the Space-Saving
+ * algorithm (Metwally, Agrawal, El Abbadi: Efficient computation of frequent and top-k elements in data streams, 2005):
+ * a key without a counter takes over the smallest counter, inherits its sum, and records that sum as its maximum error.
  *
- * <p>Each key with more than the total divided by the number of counters has one, and what is told of a key is never more than its true sum.
+ * <p>Every key whose sum exceeds the total divided by the number of counters has a counter. The reported sum of a key
+ * never exceeds its true sum.
  *
- * @param <K> the keys
+ * @param <K> the key type
  */
 public final class HeavyHitters<K> {
     private final int countersMax;
     private final Map<K, Counter<K>> byKey;
-    /** A heap: no counter is smaller than the one at half its place. */
+    /** A binary min-heap, ordered by sum. */
     private final List<Counter<K>> heap;
 
     /**
-     * @param countersMax how many keys are kept at once
+     * Creates an empty tracker.
+     *
+     * @param countersMax the maximum number of keys tracked at a time
      */
     public HeavyHitters(int countersMax) {
         this.countersMax = countersMax;
@@ -45,7 +48,7 @@ public final class HeavyHitters<K> {
     /**
      * A key and its sum.
      *
-     * @param sum what it has at least
+     * @param sum a lower bound of the true sum
      */
     public record Hit<K>(K key, long sum) {}
 
@@ -75,7 +78,7 @@ public final class HeavyHitters<K> {
         return counter;
     }
 
-    /** A new counter has nothing on it, and belongs at the top. */
+    /** Sifts a counter up. A new counter has a sum of 0 and therefore moves to the root. */
     private void rise(Counter<K> counter) {
         while (counter.place > 0 && heap.get((counter.place - 1) / 2).sum > counter.sum) {
             swap(counter, heap.get((counter.place - 1) / 2));
@@ -105,7 +108,7 @@ public final class HeavyHitters<K> {
         heap.set(other.place, other);
     }
 
-    /** All keys with something that is surely theirs, the greatest sum first. */
+    /** Returns all keys whose guaranteed sum is positive, largest sum first. */
     public List<Hit<K>> hits() {
         return heap.stream()
                 .filter(counter -> counter.sum > counter.error)

@@ -3,8 +3,9 @@ package io.zookit.monitoring.usage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Chooses some of many: all while they are few, and about so many a second when they are more, however many that are. The distance to the next
- * one is by chance, so that no client is met always or never because it asks in a rhythm.
+ * An adaptive sampler. It selects every event at low rates and about a fixed number per second at high rates. The
+ * interval between samples is random, so that a client with a periodic request pattern is neither always nor never
+ * sampled.
  */
 final class Sampling {
     private static final long SLOT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -19,8 +20,10 @@ final class Sampling {
     private int inSlot;
 
     /**
-     * @param perSecond about how many are chosen at most
-     * @param nowNanos the beginning, by a clock that may show times before 0; the distances follow from it
+     * Creates a sampler.
+     *
+     * @param perSecond the approximate maximum number of samples per second
+     * @param nowNanos the current time, which may be negative; also seeds the random intervals
      */
     Sampling(int perSecond, long nowNanos) {
         this.perSlot = Math.max(1, perSecond / SLOTS_PER_SECOND);
@@ -28,7 +31,7 @@ final class Sampling {
         this.slotBeganNanos = nowNanos;
     }
 
-    /** For how many this one stands; 0 when it is not chosen. */
+    /** Returns the number of events that this event represents, or 0 if it is not sampled. */
     int next(long nowNanos) {
         if (--left > 0) {
             return 0;
@@ -48,7 +51,7 @@ final class Sampling {
         return weight;
     }
 
-    /** Xorshift: as good as is needed here, and free. */
+    /** Returns the next value of a xorshift generator, which is cheap and random enough for sampling. */
     private long nextRandom() {
         random ^= random << 13;
         random ^= random >>> 7;

@@ -11,10 +11,11 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Who asks for most: requests and bytes by path, client and user, summed over the last minute or two, in bounded memory. For one thread.
+ * Tracks the paths, clients and users with the most requests and bytes over the last one to two minutes, in bounded
+ * memory. Not thread-safe.
  */
 public final class Usage {
-    /** By what requests are summed. */
+    /** The dimension by which requests are grouped. */
     public enum By {
         PATH,
         CLIENT,
@@ -29,7 +30,9 @@ public final class Usage {
     private Period before;
 
     /**
-     * @param nowNanos the beginning
+     * Creates an empty tracker.
+     *
+     * @param nowNanos the start of the first period
      */
     public Usage(long nowNanos) {
         now = new Period(nowNanos);
@@ -59,28 +62,28 @@ public final class Usage {
     }
 
     /**
-     * How much one of them has asked for.
+     * The load attributed to one path, client or user.
      *
-     * @param perSecond at least
+     * @param perSecond a lower bound of the rate
      */
     public record Share(String name, double perSecond) {}
 
-    /** Whether a new minute begins with this call. */
+    /** Starts a new one-minute period if the current one has ended, and returns whether it did. */
     boolean turns(long nowNanos) {
         if (nowNanos - now.beganNanos < PERIOD_NANOS) {
             return false;
         }
-        // After a longer silence what was before counts no more.
+        // After a long idle time, the previous period is too old to keep.
         before = nowNanos - now.beganNanos < 2 * PERIOD_NANOS ? now : new Period(nowNanos);
         now = new Period(nowNanos);
         return true;
     }
 
     /**
-     * Counts requests.
+     * Records requests.
      *
-     * @param requests how many
-     * @param bytes of them and their answers
+     * @param requests the number of requests
+     * @param bytes the total size of the requests and their responses
      */
     void add(By by, String name, long requests, long bytes) {
         String key = ShortKey.of(name);
@@ -88,17 +91,17 @@ public final class Usage {
         now.bytes(by).add(key, bytes);
     }
 
-    /** For how many seconds the sums are. */
+    /** Returns the length of the window that the sums cover, in seconds. */
     public double seconds(long nowNanos) {
         return Math.max(1, (nowNanos - before.beganNanos) / NANOS_PER_SECOND);
     }
 
-    /** Who had most requests, the first one most. */
+    /** Returns the entries with the highest request rates, highest first. */
     public List<Share> requests(By by, int count, long nowNanos) {
         return shares(before.requests(by), now.requests(by), count, nowNanos);
     }
 
-    /** Who had most bytes, the first one most. */
+    /** Returns the entries with the highest byte rates, highest first. */
     public List<Share> bytes(By by, int count, long nowNanos) {
         return shares(before.bytes(by), now.bytes(by), count, nowNanos);
     }

@@ -18,13 +18,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at some of the requests that are answered: who asks, and how large the znodes are that are asked for. It takes no more than some
- * thousandths of a core's time, however many requests there are. Runs on the owner of the state.
+ * Samples completed requests to find the busiest paths, clients and users and the largest of the accessed znodes.
+ * Sampling keeps the cost to a few thousandths of one core, regardless of the request rate. Runs on the state thread.
  */
 public final class UsageSamples {
     private static final int PER_SECOND = 2_000;
     private static final int ZNODES = 64;
-    /** The digits that complete the name of a sequential znode. */
+    /** The length of the suffix of a sequential znode. */
     private static final int SEQUENCE_DIGITS = 10;
 
     private final UserNames users;
@@ -37,8 +37,10 @@ public final class UsageSamples {
     private final Greatest<String> byWatches = new Greatest<>(ZNODES);
 
     /**
-     * @param tree the committed tree, which may be replaced
-     * @param nowNanos the beginning
+     * Creates a sampler.
+     *
+     * @param tree supplies the committed tree, which may be replaced at run time
+     * @param nowNanos the current time on the monotonic clock
      */
     public UsageSamples(UserNames users, Supplier<DataTree> tree, WatchTable<Caller> watches, long nowNanos) {
         this.users = users;
@@ -49,10 +51,10 @@ public final class UsageSamples {
     }
 
     /**
-     * A request was answered.
+     * Offers a completed request for sampling.
      *
-     * @param request {@code null} when it could not be decoded
-     * @param bytes of the request and its answer
+     * @param request the request body; {@code null} if it could not be decoded
+     * @param bytes the total size of the request and its response
      */
     public void answered(Caller caller, PeerFacts peer, @Nullable RequestBody request, long bytes, long nowNanos) {
         int weight = sampling.next(nowNanos);
@@ -74,13 +76,16 @@ public final class UsageSamples {
         }
     }
 
-    /** Of several requests that came together the first one tells what they are about. */
+    /** Returns the path of a request. A multi is attributed to the path of its first operation. */
     private static @Nullable String path(RequestBody request) {
         List<RequestBody> several = request.requests();
         return several.isEmpty() ? request.path() : several.get(0).path();
     }
 
-    /** Sequential znodes are many, and each is asked for a few times: they count together. */
+    /**
+     * Removes the sequence suffix. Sequential znodes are numerous and each is accessed only a few times, so they are
+     * counted together.
+     */
     static String withoutSequence(String path) {
         int end = path.length();
         int begin = end - SEQUENCE_DIGITS;
@@ -125,35 +130,35 @@ public final class UsageSamples {
         byWatches.renew(watches::watchesAt);
     }
 
-    /** What a connection watches. */
+    /** Returns the address, users and watch count of a connection. */
     public Watcher watcher(Caller caller, PeerFacts peer) {
         return new Watcher(address(peer), users.of(caller.identities()), watches.watchCount(caller));
     }
 
-    /** What was counted. */
+    /** Returns the accumulated request and byte counts. */
     public Usage usage() {
         return usage;
     }
 
-    /** The znodes with most children, of those that were asked for, as it is now. */
+    /** Returns the sampled znodes that currently have the most children. */
     public List<Map.Entry<String, Long>> mostChildren(int count) {
         byChildren.renew(this::children);
         return most(byChildren.values(), count);
     }
 
-    /** The same by bytes of data. */
+    /** Returns the sampled znodes that currently have the most data. */
     public List<Map.Entry<String, Long>> mostData(int count) {
         byData.renew(this::data);
         return most(byData.values(), count);
     }
 
-    /** The same by watches. */
+    /** Returns the sampled znodes that currently have the most watches. */
     public List<Map.Entry<String, Long>> mostWatches(int count) {
         byWatches.renew(watches::watchesAt);
         return most(byWatches.values(), count);
     }
 
-    /** The greatest of some values, the first one greatest. */
+    /** Returns the entries with the largest values, largest first. */
     public static List<Map.Entry<String, Long>> most(Map<String, Long> values, int count) {
         return values.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
@@ -162,7 +167,7 @@ public final class UsageSamples {
                 .toList();
     }
 
-    /** A client as it is told of here: the machine it connects from. */
+    /** Returns the host address of a peer, which identifies the client in usage reports. */
     public static String address(PeerFacts peer) {
         InetAddress address = peer.remoteAddress().getAddress();
         return address == null ? peer.remoteAddress().getHostString() : address.getHostAddress();

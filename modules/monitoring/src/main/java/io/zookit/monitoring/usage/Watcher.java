@@ -3,10 +3,10 @@ package io.zookit.monitoring.usage;
 import java.util.List;
 
 /**
- * A connection by what it watches.
+ * The watch count of one connection.
  *
- * @param address the machine it comes from
- * @param users what its client has proved to be
- * @param watches how many it has, 0 for none
+ * @param address the client's host address
+ * @param users the users that the client has authenticated as
+ * @param watches the number of watches, possibly 0
  */
 public record Watcher(String address, List<String> users, long watches) {}

@@ -1,6 +1,6 @@
 /**
- * Who asks the server for most: {@link io.zookit.monitoring.usage.UsageSamples} looks at some of the requests, {@link
- * io.zookit.monitoring.usage.Usage} keeps what it has seen, in bounded memory.
+ * Load statistics by path, client and user. {@link io.zookit.monitoring.usage.UsageSamples} samples requests, and
+ * {@link io.zookit.monitoring.usage.Usage} aggregates the samples in bounded memory.
  */
 @NullMarked
 package io.zookit.monitoring.usage;

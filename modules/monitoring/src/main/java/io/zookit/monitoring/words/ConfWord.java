@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code conf}: the configuration the server runs with. */
+/** The {@code conf} command, which prints the effective configuration. */
 final class ConfWord implements Word {
     @Override
     public String name() {

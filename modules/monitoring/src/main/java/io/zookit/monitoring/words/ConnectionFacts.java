@@ -3,15 +3,15 @@ package io.zookit.monitoring.words;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection.
+ * A snapshot of one connection's statistics.
  *
- * @param address the other end, {@code /address:port}
- * @param port which of ours it came to
- * @param reading whether requests are expected from it; not once it has asked a word
- * @param queued requests not answered yet
- * @param received packets received
- * @param sent replies and events sent
- * @param service what was done for its session; {@code null} while it has none
+ * @param address the remote address as {@code /address:port}
+ * @param port the local port that accepted the connection
+ * @param reading whether requests are expected from it; false once it has sent a four-letter command
+ * @param queued the number of outstanding requests
+ * @param received the number of packets received
+ * @param sent the number of responses and events sent
+ * @param service the session statistics; {@code null} if the connection has no session
  */
 public record ConnectionFacts(
         String address,
@@ -22,22 +22,22 @@ public record ConnectionFacts(
         long sent,
         @Nullable Service service) {
 
-    /** The session of this connection, 0 for none. */
+    /** Returns the session ID, or 0 if the connection has no session. */
     public long sessionId() {
         return service == null ? 0 : service.sessionId();
     }
 
     /**
-     * What was done for a session over one connection.
+     * The statistics of a session on one connection.
      *
-     * @param lastOperation the short name of what was answered last, {@code NA} for nothing
-     * @param establishedMillis when the connection came in, since 1970
-     * @param timeoutMillis of the session
-     * @param lastXid the number of the last request, -1 for none
-     * @param lastZxid the zxid of the last reply, -1 for none
-     * @param lastReplyMillis when it left, on the monotonic clock; 0 for never
-     * @param lastLatencyMillis how long it took
-     * @param latency of all requests since the last reset
+     * @param lastOperation the short name of the last completed operation, or {@code NA} if there is none
+     * @param establishedMillis the time the connection was accepted, since the Unix epoch
+     * @param timeoutMillis the session timeout
+     * @param lastXid the xid of the last request, or -1 if there is none
+     * @param lastZxid the zxid of the last response, or -1 if there is none
+     * @param lastReplyMillis the time of the last response on the monotonic clock, or 0 if there is none
+     * @param lastLatencyMillis the latency of the last request
+     * @param latency the latency of all requests since the last reset
      */
     public record Service(
             long sessionId,
@@ -50,12 +50,12 @@ public record ConnectionFacts(
             long lastLatencyMillis,
             ServerFacts.Latency latency) {}
 
-    /** As {@code stat} shows it, without what {@link #detailed} adds. */
+    /** Formats the connection for {@code stat}, without the session fields of {@link #detailed}. */
     String brief() {
         return summary() + ")\n";
     }
 
-    /** As {@code cons} shows it. */
+    /** Formats the connection for {@code cons}. */
     String detailed() {
         return service == null ? brief() : summary() + details(service) + ")\n";
     }

@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code cons}: all connections, with what was done for each. */
+/** The {@code cons} command, which lists all connections with their statistics. */
 final class ConsWord implements Word {
     @Override
     public String name() {

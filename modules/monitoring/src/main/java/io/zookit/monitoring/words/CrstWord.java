@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code crst}: begins to count anew for each connection. */
+/** The {@code crst} command, which resets the statistics of every connection. */
 final class CrstWord implements Word {
     @Override
     public String name() {

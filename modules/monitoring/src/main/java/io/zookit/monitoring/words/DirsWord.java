@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code dirs}: what snapshots and log take on disk. */
+/** The {@code dirs} command, which prints the disk usage of snapshots and the transaction log. */
 final class DirsWord implements Word {
     @Override
     public String name() {

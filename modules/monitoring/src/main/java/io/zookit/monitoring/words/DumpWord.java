@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** {@code dump}: when sessions and connections end unless they are heard from, and which session owns which ephemerals. */
+/**
+ * The {@code dump} command, which lists the expiry times of sessions and connections and the ephemeral znodes of each
+ * session.
+ */
 final class DumpWord implements Word {
     @Override
     public String name() {
@@ -33,7 +36,7 @@ final class DumpWord implements Word {
         return sets(title, byExpiry, id -> "\t" + TextForms.session(id) + "\n");
     }
 
-    /** What a server knows of sessions that another one watches over. */
+    /** Lists the session timeouts. Used when another server tracks session expiry. */
     private static Stream<String> timeouts(Map<Long, Integer> bySession) {
         Stream<String> lines = bySession.entrySet().stream()
                 .map(session -> TextForms.session(session.getKey()) + "\t" + session.getValue() + "ms\n");
@@ -60,7 +63,7 @@ final class DumpWord implements Word {
         return Stream.concat(Stream.of("Connections dump:\n"), sets);
     }
 
-    /** What ends together, the soonest first. */
+    /** Lists items grouped by expiry time, earliest first. */
     private static <T> Stream<String> sets(String title, Map<Long, List<T>> byExpiry, Function<T, String> line) {
         int members = byExpiry.values().stream().mapToInt(List::size).sum();
         Stream<String> head = Stream.of(title + " (" + byExpiry.size() + ")/(" + members + "):\n");

@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code envi}: the machine and the Java the server runs on. */
+/** The {@code envi} command, which describes the host and the Java runtime. */
 final class EnviWord implements Word {
     @Override
     public String name() {

@@ -2,9 +2,12 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** A word whose answer never changes. */
+/** A four-letter command with a constant response. */
 record FixedWord(String name, String text) implements Word {
-    /** A word that is not among the allowed ones. Tools compare the whole line, so it is ZooKeeper's and has nothing more. */
+    /**
+     * Returns the replacement for a command that is not on the whitelist. Tools compare the whole response, so it is
+     * exactly ZooKeeper's line.
+     */
     static Word forbidden(Word word) {
         return new FixedWord(word.name(), word.name() + " is not executed because it is not in the whitelist.\n");
     }

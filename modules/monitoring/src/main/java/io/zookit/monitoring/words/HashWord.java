@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code hash}: digests of the tree, by which servers with the same history can be compared. */
+/** The {@code hash} command, which prints tree digests for comparing servers that have the same history. */
 final class HashWord implements Word {
     @Override
     public String name() {

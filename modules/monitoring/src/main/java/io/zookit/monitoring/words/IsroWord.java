@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code isro}: whether clients may write here. */
+/** The {@code isro} command, which reports whether the server is read-only. */
 final class IsroWord implements Word {
     @Override
     public String name() {

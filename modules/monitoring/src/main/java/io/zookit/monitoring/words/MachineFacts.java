@@ -6,16 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What files, the operating system and the consensus say about the process, at one moment.
+ * A snapshot of process and host information, collected from files, the operating system and the consensus.
  *
- * @param environment the lines of {@code envi} in order: name and value
- * @param configuration the lines of {@code conf} in order: name and value
- * @param snapshotBytes what the directory of snapshots takes on disk
- * @param logBytes what the directory of the transaction log takes on disk
- * @param openFiles file descriptors in use, -1 where the system does not say
- * @param openFilesMax how many the process may have, -1 where the system does not say
- * @param ensemble where the ensemble stands; {@code null} without one
- * @param plugins what plugins measure, by the names of metrics
+ * @param environment the names and values for {@code envi}, in output order
+ * @param configuration the names and values for {@code conf}, in output order
+ * @param snapshotBytes the size of the snapshot directory on disk
+ * @param logBytes the size of the transaction log directory on disk
+ * @param openFiles the number of open file descriptors, or -1 if the operating system does not report it
+ * @param openFilesMax the file descriptor limit, or -1 if the operating system does not report it
+ * @param ensemble the ensemble status; {@code null} on a standalone server
+ * @param plugins the values measured by plugins, by metric name
  */
 public record MachineFacts(
         Map<String, String> environment,
@@ -26,15 +26,15 @@ public record MachineFacts(
         long openFilesMax,
         @Nullable EnsembleFacts ensemble,
         Map<String, List<Double>> plugins) {
-    /** For words that do not tell of the machine. */
+    /** The placeholder for commands that need no process or host information. */
     public static final MachineFacts NOT_ASKED = new MachineFacts(Map.of(), Map.of(), 0, 0, -1, -1, null, Map.of());
 
-    /** What metrics need of them. */
+    /** Returns an instance with only the values that metrics need. */
     public static MachineFacts of(long openFiles, long openFilesMax, Map<String, List<Double>> plugins) {
         return new MachineFacts(Map.of(), Map.of(), 0, 0, openFiles, openFilesMax, null, plugins);
     }
 
-    /** The same with what the consensus has said. */
+    /** Returns a copy with the given ensemble status. */
     public MachineFacts with(@Nullable EnsembleFacts stands) {
         return new MachineFacts(
                 environment, configuration, snapshotBytes, logBytes, openFiles, openFilesMax, stands, plugins);

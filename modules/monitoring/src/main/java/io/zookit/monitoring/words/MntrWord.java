@@ -4,7 +4,7 @@ import io.zookit.spi.consensus.EnsembleFacts;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code mntr}: everything that is counted, for monitoring. */
+/** The {@code mntr} command, which prints all metrics. */
 final class MntrWord implements Word {
     @Override
     public String name() {
@@ -26,7 +26,7 @@ final class MntrWord implements Word {
         return Stream.concat(who, numbers);
     }
 
-    /** What the server is within its ensemble; an observer says which server it observes. */
+    /** Formats the server's role in the ensemble. An observer also reports the server that it observes. */
     private static String place(ServerFacts facts, @Nullable EnsembleFacts ensemble) {
         String state = facts.peerState();
         String text = state == null ? "" : "zk_peer_state\t" + state + "\n";

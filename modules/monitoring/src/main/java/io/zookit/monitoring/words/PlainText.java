@@ -1,12 +1,15 @@
 package io.zookit.monitoring.words;
 
-/** A client's text on one line of a log or a terminal: control characters are written as <code>&#92;u000a</code>. */
+/**
+ * Escapes client-supplied text for one line of a log or terminal. Control characters are written as Java Unicode
+ * escapes: a backslash, the letter u and four hexadecimal digits.
+ */
 public final class PlainText {
     private static final int DIGITS = 4;
 
     private PlainText() {}
 
-    /** The text, so that it can neither end the line nor move the cursor. */
+    /** Returns the text, escaped so that it can neither end the line nor move the cursor. */
     public static String of(String text) {
         int first = 0;
         while (first < text.length() && !isControl(text.charAt(first))) {

@@ -10,130 +10,139 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What words tell about: the server as its owner sees it. All methods belong to the owner of the state. */
+/**
+ * The view of the server state that four-letter commands and admin commands report on. Call its methods only on the
+ * state thread, unless noted otherwise.
+ */
 public interface ServerFacts {
-    /** The version text; tools read the numbers it begins with. */
+    /** Returns the version string. Tools parse its leading numbers. */
     String version();
 
-    /** Whether clients are served: not while an ensemble has no leader. */
+    /** Returns whether the server is serving clients. This is false while an ensemble has no leader. */
     boolean serves();
 
-    /** Whether, without a leader, clients are served that want to read only. */
+    /** Returns whether the server has no leader and is serving read-only clients. */
     boolean readsOnly();
 
-    /** {@code standalone}, {@code leader}, {@code follower} and so on. */
+    /** Returns the server mode, such as {@code standalone}, {@code leader} or {@code follower}. */
     String mode();
 
-    /** The role in an ensemble by the words of ZooKeeper, {@code leading - broadcast}; {@code null} without a leader or an ensemble. */
+    /**
+     * Returns the peer state in ZooKeeper's format, such as {@code leading - broadcast}, or {@code null} if the server
+     * is standalone or has no leader.
+     */
     @Nullable
     String peerState();
 
-    /** The members of the ensemble by their standard text, {@code null} without one. */
+    /** Returns the ensemble membership in ZooKeeper's text format, or {@code null} on a standalone server. */
     @Nullable
     String membership();
 
-    /** How long the proposals were; {@code null} unless this server leads an ensemble. */
+    /** Returns the proposal sizes, or {@code null} unless this server is the leader of an ensemble. */
     @Nullable
     ProposalSizes proposalSizes();
 
-    /** For how long the log has not moved though there is something to write, in milliseconds; 0 while it moves. */
+    /** Returns how long the log has been stalled with writes pending, in milliseconds, or 0 if it is not stalled. */
     long logHangsMillis();
 
-    /** The zxid of the newest change that was applied. */
+    /** Returns the zxid of the last applied transaction. */
     long lastZxid();
 
-    /** Latencies of all requests since the last reset. */
+    /** Returns the latency of all requests since the last reset. */
     Latency latency();
 
-    /** Packets received since the last reset. */
+    /** Returns the number of packets received since the last reset. */
     long received();
 
-    /** Packets sent since the last reset. */
+    /** Returns the number of packets sent since the last reset. */
     long sent();
 
-    /** Connections right now. */
+    /** Returns the number of open connections. */
     int connectionCount();
 
-    /** Writes not answered yet. */
+    /** Returns the number of writes that await a response. */
     int outstanding();
 
-    /** Znodes; the root counts twice, as it always has: tools compare this number. */
+    /** Returns the number of znodes. The root is counted twice, as in ZooKeeper, because tools compare this number. */
     int nodeCount();
 
-    /** The lines of {@code mntr} after the version and the state, in order: the name without {@code zk_}, and a number. */
+    /**
+     * Returns the values that {@code mntr} prints after the version and the state, in output order and without the
+     * {@code zk_} prefix.
+     */
     Map<String, Number> metrics(MachineFacts machine);
 
-    /** Tells what only the server itself can, by the names of metrics. */
+    /** Writes the metrics that are derived from the server state. */
     void writeTo(Measured measured);
 
-    /** All connections, each looked at when it is taken. */
+    /** Returns all connections. Each is inspected lazily, as the stream is consumed. */
     Stream<ConnectionFacts> connections();
 
     /**
-     * Sessions that this server alone knows, by the time at which they end unless they are heard from; {@code null} where it opens none
-     * of that kind.
+     * Returns the IDs of the local sessions by expiry time, or {@code null} if this server does not create local
+     * sessions.
      */
     @Nullable
     Map<Long, List<Long>> localSessionsByExpiry();
 
-    /** Sessions that all servers know, by the same; {@code null} where another server watches over them. */
+    /** Returns the IDs of the global sessions by expiry time, or {@code null} if another server tracks their expiry. */
     @Nullable
     Map<Long, List<Long>> sessionsByExpiry();
 
-    /** The timeouts of the sessions that all servers know, in milliseconds. */
+    /** Returns the timeouts of the global sessions in milliseconds, by session ID. */
     SortedMap<Long, Integer> sessionTimeouts();
 
-    /** All connections by the time at which they end unless they are heard from. */
+    /** Returns all connections by the time at which they expire if they stay idle. */
     Map<Long, List<ConnectionFacts>> connectionsByExpiry();
 
-    /** The sessions that own ephemerals. */
+    /** Returns the IDs of the sessions that own ephemeral znodes. */
     Set<Long> ephemeralOwners();
 
-    /** The paths of the ephemerals of a session; none when they are gone by now. */
+    /** Returns the paths of a session's ephemeral znodes, or an empty list if none are left. */
     List<String> ephemerals(long sessionId);
 
-    /** How much is watched. */
+    /** Returns the total watch counts. */
     WatchTotals watchTotals();
 
-    /** Each session that watches something, with the paths; looked at when it is taken. */
+    /** Returns the watched paths of each session that has watches. The stream is evaluated lazily. */
     Stream<SessionWatches> watchesBySession();
 
-    /** Each path that is watched, with the sessions that do; looked at when it is taken. */
+    /** Returns the watching sessions of each watched path. The stream is evaluated lazily. */
     Stream<PathWatches> watchesByPath();
 
-    /** The digests of the tree after some of the latest changes, oldest first. */
+    /** Returns the tree digests recorded after selected recent transactions, oldest first. */
     List<DigestAt> digests();
 
-    /** The newest snapshot. */
+    /** Returns the latest snapshot. */
     SnapshotAt lastSnapshot();
 
-    /** The monotonic clock. Any thread. */
+    /** Returns the current time on the monotonic clock. Thread-safe. */
     long nowNanos();
 
-    /** Who asks for what, by samples. */
+    /** Returns the sampled load statistics. */
     UsageSamples usage();
 
-    /** Each connection with what it watches; looked at when it is taken. */
+    /** Returns the watch count of each connection. The stream is evaluated lazily. */
     Stream<Watcher> watchers();
 
-    /** Begins to count anew what {@code srvr} and {@code mntr} count. */
+    /** Resets the statistics that {@code srvr} and {@code mntr} report. */
     void resetServer();
 
-    /** Begins to count anew what {@code cons} counts for each connection. */
+    /** Resets the per-connection statistics that {@code cons} reports. */
     void resetConnections();
 
-    /** Bytes of proposals since the last reset; -1 when there was none. */
+    /** Proposal sizes in bytes since the last reset; -1 if there was no proposal. */
     record ProposalSizes(long last, long min, long max) {}
 
     /** Latencies in milliseconds. */
     record Latency(long min, double average, long max) {}
 
     /**
-     * How much is watched.
+     * Total watch counts.
      *
-     * @param watchers connections that watch something
-     * @param paths paths that are watched
-     * @param watches pairs of both, by kind
+     * @param watchers the number of connections that have watches
+     * @param paths the number of watched paths
+     * @param watches the number of watches: one per connection, path and watch type
      */
     record WatchTotals(int watchers, int paths, long watches) {}
 
@@ -144,13 +153,13 @@ public interface ServerFacts {
     record PathWatches(String path, List<Long> sessionIds) {}
 
     /**
-     * A snapshot.
+     * The position and time of a snapshot.
      *
-     * @param zxid of the last change in it
-     * @param wallMillis when it was finished, since 1970; -1 when that was before the start
+     * @param zxid the zxid of its last transaction
+     * @param wallMillis its completion time since the Unix epoch, or -1 if it was written before startup
      */
     record SnapshotAt(long zxid, long wallMillis) {}
 
-    /** The digest of the tree after a change. */
+    /** The digest of the tree after a transaction. */
     record DigestAt(long zxid, long digest) {}
 }

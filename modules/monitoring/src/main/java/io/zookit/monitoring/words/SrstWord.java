@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code srst}: begins to count anew for the server. */
+/** The {@code srst} command, which resets the server statistics. */
 final class SrstWord implements Word {
     @Override
     public String name() {

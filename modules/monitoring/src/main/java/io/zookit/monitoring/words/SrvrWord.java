@@ -3,7 +3,7 @@ package io.zookit.monitoring.words;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code srvr}: the server in a few numbers. */
+/** The {@code srvr} command, which prints a summary of the server statistics. */
 final class SrvrWord implements Word {
     @Override
     public String name() {
@@ -15,13 +15,13 @@ final class SrvrWord implements Word {
         return Stream.of(head(facts), numbers(facts));
     }
 
-    /** The lines with which {@code stat} begins too. */
+    /** Formats the header, which {@code stat} also prints. */
     static String head(ServerFacts facts) {
         String readOnly = facts.readsOnly() ? "READ-ONLY mode; serving only read-only clients\n" : "";
         return "Zookeeper version: " + facts.version() + "\n" + readOnly;
     }
 
-    /** The numbers that {@code stat} shows too. */
+    /** Formats the statistics, which {@code stat} also prints. */
     static String numbers(ServerFacts facts) {
         ServerFacts.Latency latency = facts.latency();
         return "Latency min/avg/max: " + latency.min() + "/" + TextForms.decimal(latency.average()) + "/"
@@ -36,7 +36,7 @@ final class SrvrWord implements Word {
                 + log(facts.logHangsMillis());
     }
 
-    /** Stands there only when there is something to tell, and last: tools read the lines before it by their order. */
+    /** Formats the line for a stalled log, if any. It comes last because tools parse the other lines by position. */
     private static String log(long hangsMillis) {
         return hangsMillis == 0 ? "" : "Log hangs for: " + hangsMillis + " ms\n";
     }

@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code stat}: the server in a few numbers, and its connections. */
+/** The {@code stat} command, which prints a summary of the server statistics and lists the connections. */
 final class StatWord implements Word {
     @Override
     public String name() {

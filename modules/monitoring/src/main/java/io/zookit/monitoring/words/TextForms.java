@@ -8,44 +8,44 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** How the words write what several of them show. */
+/** Formatting helpers shared by the four-letter commands. */
 final class TextForms {
     private static final double DECIMALS = 10_000;
-    /** The year and not the week-based one; the zone by its name of the season. */
+    /** Uses the calendar year, not the week-based year, and the zone name for standard or daylight saving time. */
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
     private TextForms() {}
 
-    /** A session id as logs and tools write it. */
+    /** Formats a session ID as it appears in logs and tools. */
     static String session(long id) {
         return "0x" + Long.toHexString(id);
     }
 
     /**
-     * A path that is watched, on one line. A client may watch any text; what no znode can be called has its control characters written as
-     * <code>&#92;u000a</code>, so that it looks like no other line.
+     * Formats a watched path on one line. A client can watch any string, so control characters in an invalid path are
+     * written as Java Unicode escapes and cannot forge other lines.
      */
     static String path(String watched) {
         return ZnodePath.problem(watched) == null ? watched : PlainText.of(watched);
     }
 
-    /** A number with up to four decimals, and at least one. */
+    /** Formats a number with one to four decimal places. */
     static String decimal(double value) {
         return Double.toString(Math.round(value * DECIMALS) / DECIMALS);
     }
 
-    /** A metric: whole, or a decimal. */
+    /** Formats a metric value as an integer or a decimal, depending on its type. */
     static String number(Number value) {
         return value instanceof Double decimal ? decimal(decimal) : value.toString();
     }
 
-    /** A time since 1970 in the time zone of the machine. */
+    /** Formats a time since the Unix epoch in the system time zone. */
     static String date(long wallMillis) {
         return DATE.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault()));
     }
 
-    /** Lines {@code name=value}. */
+    /** Formats a map as {@code name=value} lines. */
     static Stream<String> lines(Map<String, String> values) {
         return values.entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue() + "\n");
     }

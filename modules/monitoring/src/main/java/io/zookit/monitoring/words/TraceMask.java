@@ -5,36 +5,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trace mask of a server, and its two words: {@code gtmk} tells it, {@code stmk} with eight bytes more sets it. Apache's server
- * chooses among its trace lines by it. This one has no such lines; the mask is kept for tools that set it and expect it back. Owned
- * by the owner of the state.
+ * The server's trace mask and its two four-letter commands: {@code gtmk} returns the mask, and {@code stmk}, followed
+ * by eight bytes, sets it.
+ *
+ * <p>Apache ZooKeeper uses the mask to select trace messages. Zookit has no such messages and stores the mask only for
+ * tools that set it and read it back. Not thread-safe; used only by the state thread.
  */
 public final class TraceMask {
     private static final int MASK_BYTES = Long.BYTES;
-    /** Requests of clients, packets between servers, sessions and warnings: what Apache's server begins with. */
+    /** Apache ZooKeeper's default: client requests, server packets, sessions and warnings. */
     private static final long INITIAL = 1 << 1 | 1 << 4 | 1 << 5 | 1 << 8;
 
     private long mask = INITIAL;
 
-    /** The mask that Apache's server begins with. */
+    /** Creates a mask with Apache ZooKeeper's default value. */
     public TraceMask() {}
 
-    /** The mask. */
+    /** Returns the mask. */
     public long value() {
         return mask;
     }
 
-    /** Sets it. */
+    /** Sets the mask. */
     public void value(long wanted) {
         mask = wanted;
     }
 
-    /** The word that tells it. */
+    /** Returns the command that reads the mask. */
     Word gtmk() {
         return new Gtmk();
     }
 
-    /** The word that sets it. */
+    /** Returns the command that sets the mask. */
     Word stmk() {
         return new Stmk(null);
     }

@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code wchc}: what each session watches. */
+/** The {@code wchc} command, which lists watches by session. */
 final class WchcWord implements Word {
     @Override
     public String name() {

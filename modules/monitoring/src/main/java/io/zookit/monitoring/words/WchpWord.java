@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code wchp}: which sessions watch each path. */
+/** The {@code wchp} command, which lists watches by path. */
 final class WchpWord implements Word {
     @Override
     public String name() {

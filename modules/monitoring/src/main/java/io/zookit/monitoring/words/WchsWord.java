@@ -2,7 +2,7 @@ package io.zookit.monitoring.words;
 
 import java.util.stream.Stream;
 
-/** {@code wchs}: how much is watched. */
+/** The {@code wchs} command, which prints the total watch counts. */
 final class WchsWord implements Word {
     @Override
     public String name() {

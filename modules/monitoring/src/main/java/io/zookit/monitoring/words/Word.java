@@ -3,40 +3,45 @@ package io.zookit.monitoring.words;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 
-/** One word and its answer. */
+/** A four-letter command. */
 public interface Word {
-    /** The four letters. */
+    /** Returns the command's four letters. */
     String name();
 
-    /** Whether its answer needs {@link MachineFacts}: these take time, so they are collected on another thread before. */
+    /**
+     * Returns whether the command needs {@link MachineFacts}. They are slow to collect, so another thread collects them
+     * before the command runs.
+     */
     default boolean asksMachine() {
         return false;
     }
 
-    /** Whether it tells of something that is there only while clients are served. */
+    /** Returns whether the command is available only while the server is serving clients. */
     default boolean needsLeader() {
         return true;
     }
 
-    /** How many bytes belong to it beside its letters. */
+    /** Returns the number of parameter bytes that follow the four letters. */
     default int parameterBytes() {
         return 0;
     }
 
     /**
-     * The word together with what it was asked with. Called by the transport's thread, for words that have {@link #parameterBytes}.
+     * Returns this command bound to its parameter. Called on the transport thread for commands that have
+     * {@link #parameterBytes}.
      *
-     * @param parameter as many bytes; valid during the call
+     * @param parameter the parameter bytes; valid only during the call
      */
     default Word with(ByteBuffer parameter) {
         return this;
     }
 
     /**
-     * Answers, in pieces of any length: each is made when it is taken, so a long answer is sent bit by bit between the requests of
-     * others, and what changes meanwhile shows in its later pieces. Called by the owner of the state, which also takes the pieces.
+     * Runs the command and returns its response as a stream of strings of any length. The stream is evaluated lazily,
+     * so a long response is sent in chunks between other clients' requests, and later chunks reflect changes made in
+     * the meantime. The state thread calls this method and consumes the stream.
      *
-     * @param machine {@link MachineFacts#NOT_ASKED} unless {@link #asksMachine}
+     * @param machine {@link MachineFacts#NOT_ASKED} unless {@link #asksMachine} returns true
      */
     Stream<String> answer(ServerFacts facts, MachineFacts machine);
 }

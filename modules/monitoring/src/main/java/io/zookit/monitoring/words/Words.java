@@ -7,18 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** All words there are, and which of them are allowed. Any thread. */
+/** The registry of four-letter commands, with the whitelist applied. Thread-safe. */
 public final class Words {
     private static final String EVERY_WORD = "*";
-    /** {@code zkServer.sh status} and health checks ask it, so Apache's server answers it whatever the list says. */
+    /**
+     * Apache ZooKeeper allows this command regardless of the whitelist, because {@code zkServer.sh status} and health
+     * checks use it.
+     */
     private static final String ALWAYS_ALLOWED = "srvr";
 
     private final Map<Integer, Word> byCode = new HashMap<>();
     private final TraceMask traces = new TraceMask();
 
     /**
-     * @param allowed the words of {@code 4lw.commands.whitelist}; {@code *} stands for all, and {@code srvr} need not be
-     *     there
+     * Registers the commands.
+     *
+     * @param allowed the entries of {@code 4lw.commands.whitelist}; {@code *} allows all commands, and {@code srvr} is
+     *     always allowed
      */
     public Words(Set<String> allowed) {
         boolean all = allowed.contains(EVERY_WORD);
@@ -51,7 +56,7 @@ public final class Words {
                 new WchsWord());
     }
 
-    /** The mask that {@code gtmk} and {@code stmk} are about. It belongs to the owner of the state. */
+    /** Returns the mask used by {@code gtmk} and {@code stmk}. Only the state thread may access it. */
     public TraceMask traces() {
         return traces;
     }
@@ -60,15 +65,15 @@ public final class Words {
         return ByteBuffer.wrap(name.getBytes(StandardCharsets.US_ASCII)).getInt();
     }
 
-    /** Whether the first four bytes of a connection are a word and not the length of a frame. */
+    /** Returns whether the first four bytes of a connection are a four-letter command rather than a frame length. */
     public boolean isWord(int code) {
         return byCode.containsKey(code);
     }
 
     /**
-     * The word of a code, or one that says that it is not allowed.
+     * Returns the command for a code. For a command that is not on the whitelist, the result only reports that.
      *
-     * @param code one that {@link #isWord} knows
+     * @param code a code for which {@link #isWord} returns true
      */
     public Word word(int code) {
         Word word = byCode.get(code);

@@ -1,7 +1,10 @@
 /**
- * The four-letter words of operators: the first four bytes of a connection, answered as text. Monitoring tools read these texts line
- * by line, so labels, separators, order and number forms are those of ZooKeeper 3.9. {@link io.zookit.monitoring.words.Words} knows
- * them all; each has a file of its own, which sees the server through {@link io.zookit.monitoring.words.ServerFacts}.
+ * The four-letter commands. A client sends one as the first four bytes of a connection and receives a text response.
+ * Monitoring tools parse the responses line by line, so labels, separators, order and number formats match ZooKeeper
+ * 3.9.
+ *
+ * <p>{@link io.zookit.monitoring.words.Words} is the registry. The commands read the server state through
+ * {@link io.zookit.monitoring.words.ServerFacts}.
  */
 @NullMarked
 package io.zookit.monitoring.words;
