@@ -1,4 +1,4 @@
-/** The server's numbers as JMX beans, by the names of Apache ZooKeeper. */
+/** Exposes server metrics as JMX beans, under the names that Apache ZooKeeper uses. */
 module io.zookit.jmx {
     requires io.zookit.spi;
     requires java.management;

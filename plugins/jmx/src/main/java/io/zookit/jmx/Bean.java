@@ -17,7 +17,8 @@ import javax.management.MBeanParameterInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bean whose attributes are found out when they are read, so that an idle one costs the server nothing. None can be set. Any thread.
+ * A read-only MBean that computes its attributes when they are read, so an unread bean costs the server nothing.
+ * Thread-safe.
  */
 final class Bean implements DynamicMBean {
     private final WatchedServer server;
@@ -26,8 +27,10 @@ final class Bean implements DynamicMBean {
     private final List<BeanAttribute> operations;
 
     /**
-     * @param attributes which there are now
-     * @param operations what can be called, without parameters
+     * Creates a bean.
+     *
+     * @param attributes supplies the current attributes
+     * @param operations the operations, none of which takes parameters
      */
     Bean(
             WatchedServer server,
@@ -61,7 +64,7 @@ final class Bean implements DynamicMBean {
                 }
             }
         } catch (ServerBusyException busy) {
-            // JMX has no other way to say so here: what could not be read is not in the list.
+            // JMX cannot report an error here, so attributes that could not be read are omitted.
             return values;
         }
         return values;
@@ -97,7 +100,7 @@ final class Bean implements DynamicMBean {
         return all.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
     }
 
-    /** Of a class that every client has. */
+    /** Wraps the message in a JDK exception, which every remote client can deserialize. */
     private static MBeanException failure(String message) {
         return new MBeanException(new IllegalStateException(message), message);
     }

@@ -4,14 +4,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attribute of a bean, or what an operation of it answers.
+ * An attribute or an operation of a bean.
  *
- * @param name as JMX clients know it
- * @param type of the value; that of Apache ZooKeeper's bean, because clients may rely on it
- * @param source finds the value, of any kind of number
+ * @param name the name that JMX clients use
+ * @param type the value type, which matches Apache ZooKeeper's bean because clients may depend on it
+ * @param source computes the value; a number of any class is converted to the declared type
  */
 record BeanAttribute(String name, Class<?> type, Function<Facts, @Nullable Object> source) {
-    /** The value now; {@code null} when there is none. */
+    /** Returns the current value, or {@code null} if it is unavailable. */
     @Nullable
     Object value(Facts facts) {
         Object found = source.apply(facts);

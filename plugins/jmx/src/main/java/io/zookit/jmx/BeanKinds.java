@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attributes of each kind of bean, with the names and types of Apache ZooKeeper 3.9. Those are missing that only show a setting of its
- * request processors, and what this server does not count.
+ * The attributes of each kind of bean, with the names and types of Apache ZooKeeper 3.9. Attributes that only expose a
+ * setting of ZooKeeper's request processors, or a statistic that Zookit does not record, are omitted.
  */
 final class BeanKinds {
     private static final String STATISTICS = "server_stats";
     private static final String CONFIGURATION = "configuration";
     private static final String SIZES = "client_response";
 
-    /** The server as its clients meet it. */
+    /** The attributes of a server that is serving clients. */
     static final List<BeanAttribute> SERVER = List.of(
             fact("ClientPort", String.class, CONFIGURATION, "client_port"),
             fact("Version", String.class, STATISTICS, "version"),
@@ -57,7 +57,7 @@ final class BeanKinds {
             fact("approximateDataSize", long.class, "monitor", "approximate_data_size"),
             fact("countEphemerals", int.class, "monitor", "ephemerals_count"));
 
-    /** The server while it leads. */
+    /** The attributes of a leader. */
     private static final List<BeanAttribute> LEADER = and(
             SERVER,
             new BeanAttribute("CurrentZxid", String.class, BeanKinds::lastZxid),
@@ -65,21 +65,21 @@ final class BeanKinds {
             proposals("MinProposalSize", "min_buffer_size"),
             proposals("MaxProposalSize", "max_buffer_size"));
 
-    /** The server while it follows. */
+    /** The attributes of a follower. */
     private static final List<BeanAttribute> FOLLOWER = and(
             SERVER,
             fact("QuorumAddress", String.class, "zabstate", "quorum_address", "one"),
             new BeanAttribute("LastQueuedZxid", String.class, BeanKinds::lastZxid));
 
-    /** The server while it observes. */
+    /** The attributes of an observer. */
     private static final List<BeanAttribute> OBSERVER =
             and(SERVER, fact("QuorumAddress", String.class, "zabstate", "quorum_address", "one"));
 
-    /** The server while there is no leader. */
+    /** The attributes of a server during leader election. */
     private static final List<BeanAttribute> ELECTION =
             List.of(new BeanAttribute("StartTime", String.class, facts -> started()));
 
-    /** The ensemble as this member knows it. */
+    /** The attributes of the ensemble, as seen by this member. */
     static final List<BeanAttribute> QUORUM = List.of(
             new BeanAttribute("Name", String.class, facts -> "ReplicatedServer_id" + facts.text("zabstate", "myid")),
             new BeanAttribute(
@@ -91,7 +91,7 @@ final class BeanKinds {
             line("InitLimit", "initLimit"),
             line("SyncLimit", "syncLimit"));
 
-    /** This member. */
+    /** The attributes of the local member. */
     static final List<BeanAttribute> SELF = List.of(
             new BeanAttribute("Name", String.class, facts -> "replica." + facts.text("zabstate", "myid")),
             new BeanAttribute("StartTime", String.class, facts -> started()),
@@ -112,7 +112,7 @@ final class BeanKinds {
 
     private BeanKinds() {}
 
-    /** Another member. */
+    /** Returns the attributes of a remote member. */
     static List<BeanAttribute> peer(String id) {
         return List.of(
                 new BeanAttribute("Name", String.class, facts -> "replica." + id),
@@ -134,7 +134,7 @@ final class BeanKinds {
         return Boolean.TRUE.equals(facts.find("zabstate", "voting"));
     }
 
-    /** A member in its role. */
+    /** Returns the attributes of a member in the given role. */
     static List<BeanAttribute> inRole(RoleBean role) {
         return switch (role) {
             case LEADER -> LEADER;
@@ -157,7 +157,7 @@ final class BeanKinds {
         return fact(name, int.class, STATISTICS, "proposal_stats", field);
     }
 
-    /** A number that an ensemble's configuration must have. */
+    /** Returns an attribute for a numeric setting that every ensemble configuration must contain. */
     private static BeanAttribute line(String name, String key) {
         return new BeanAttribute(name, int.class, facts -> facts.text("initial_configuration", "initial_configuration")
                 .lines()

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
 
-/** Which beans there are at the moment: the tree of Apache ZooKeeper, in which a bean's name holds those of the beans above it. */
+/**
+ * Computes the beans that should currently exist. They form Apache ZooKeeper's hierarchy, in which the name of a bean
+ * contains the names of its ancestors.
+ */
 final class BeanTree {
     private static final String DOMAIN = "org.apache.ZooKeeperService:";
 
@@ -20,7 +23,7 @@ final class BeanTree {
         this.connections = connections;
     }
 
-    /** All metrics under their names, for what no bean of ZooKeeper's has. */
+    /** Returns a bean with all metrics, including those that ZooKeeper's beans do not expose. */
     Bean metrics() {
         return new Bean(
                 server,
@@ -38,7 +41,7 @@ final class BeanTree {
         return new BeanAttribute(sample.name() + labels, double.class, facts -> sample.value());
     }
 
-    /** All beans of ZooKeeper's by their names; none while the server cannot tell what it is. */
+    /** Returns the ZooKeeper-compatible beans by object name, or an empty map while the server's mode is unknown. */
     Map<String, Bean> beans() {
         Map<String, Bean> beans = new LinkedHashMap<>();
         if (server.commands().stream().noneMatch(command -> command.name().equals("zabstate"))) {
@@ -81,7 +84,9 @@ final class BeanTree {
     }
 
     /**
-     * @param level the number of the next part of a name
+     * Adds the beans of the data tree and the connections.
+     *
+     * @param level the index of the next key in the object names
      */
     private void serving(Map<String, Bean> beans, String above, int level) {
         beans.put(
@@ -94,7 +99,7 @@ final class BeanTree {
         });
     }
 
-    /** An address with colons has to be quoted in a name. */
+    /** Returns the client's host. An IPv6 address is quoted, because it contains colons. */
     private static String host(Map<?, ?> connection) {
         String address = String.valueOf(connection.get("remote_socket_address"));
         String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));

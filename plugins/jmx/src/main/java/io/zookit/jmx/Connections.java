@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's connections as they were a second ago at most. Each has a bean, and a client that reads all of these must not ask the server for all
- * connections each time. Any thread.
+ * Caches the server's connection list for one second. Each connection has a bean, and without the cache a client that
+ * reads all of them would fetch the whole list for each one. Thread-safe.
  */
 final class Connections {
     private static final long FRESH_MILLIS = 1_000;
@@ -21,7 +21,9 @@ final class Connections {
     private long askedMillis = Long.MIN_VALUE;
 
     /**
-     * @param max while there are more, none is told of
+     * Creates an empty cache.
+     *
+     * @param max the connection count above which no connections are reported
      */
     Connections(WatchedServer server, ServerClock clock, int max) {
         this.server = server;
@@ -29,7 +31,7 @@ final class Connections {
         this.max = max;
     }
 
-    /** The facts of the command {@code connections}, by session. */
+    /** Returns the entries of the {@code connections} command by session ID. */
     synchronized Map<Long, Map<?, ?>> bySession() {
         long nowMillis = clock.monotonicMillis();
         if (askedMillis == Long.MIN_VALUE || nowMillis - askedMillis >= FRESH_MILLIS) {
@@ -45,7 +47,7 @@ final class Connections {
         boolean few = facts.find("server_stats", "server_stats", "num_alive_client_connections") instanceof Number count
                 && count.longValue() <= max;
         if (few) {
-            // Those that came to the port for TLS alone stand in a list of their own.
+            // Connections to the TLS-only port are in a separate list.
             for (String list : List.of("connections", "secure_connections")) {
                 addAll(found, facts.find("connections", list));
             }
@@ -61,7 +63,7 @@ final class Connections {
         }
     }
 
-    /** The attributes of one connection. */
+    /** Returns the attributes of one connection. */
     List<BeanAttribute> attributes(long session) {
         return List.of(
                 of(session, "SourceIP", String.class, "remote_socket_address"),
@@ -98,7 +100,7 @@ final class Connections {
         return find(session, field) instanceof Number number ? text(number.longValue()) : null;
     }
 
-    /** A session or a zxid as ZooKeeper writes it. */
+    /** Formats a session ID or a zxid as ZooKeeper does. */
     static String text(long number) {
         return "0x" + Long.toHexString(number);
     }

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the server answers while a JMX client looks at one bean: each command is asked once, when it is needed. For one thread. */
+/**
+ * Caches admin command responses for the duration of one JMX call. Each command runs at most once, on first use. Not
+ * thread-safe.
+ */
 final class Facts {
     private final WatchedServer server;
     private final Map<String, Map<String, @Nullable Object>> answers = new HashMap<>();
@@ -15,11 +18,11 @@ final class Facts {
     }
 
     /**
-     * A fact, or {@code null} when the server does not tell it now.
+     * Returns a field of a command's response, or {@code null} if the server does not currently report it.
      *
-     * @param command the admin command that tells it
-     * @param way its name, after the names of what it is a part of
-     * @throws io.zookit.spi.metrics.ServerBusyException when the server does not answer in time
+     * @param command the name of the admin command
+     * @param way the path to the field: the names of the enclosing fields, then its own name
+     * @throws io.zookit.spi.metrics.ServerBusyException if the server does not respond in time
      */
     @Nullable
     Object find(String command, String... way) {
@@ -32,7 +35,7 @@ final class Facts {
         return found;
     }
 
-    /** The same as text; empty when there is none. */
+    /** Returns a field of a command's response as a string, or an empty string if it is absent. */
     String text(String command, String... way) {
         Object found = find(command, way);
         return found == null ? "" : found.toString();

@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the beans in step with the server: roles change, and connections come and go. A thread looks once in a while, and not before the server
- * serves, so that a start does not wait for JMX.
+ * Keeps the registered beans up to date as roles and connections change. A background thread polls the server. It
+ * registers nothing until the server has started, so that JMX does not delay startup.
  */
 final class JmxBeans implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxBeans.class);
     private static final long LOOK_MILLIS = 5_000;
     private static final long START_MILLIS = 1_000;
-    /** How many servers of one process have a bean of their metrics. */
+    /** The maximum number of servers in one process that get a metrics bean. */
     private static final int SERVERS_MAX = 1_000;
 
     private final boolean enabled;
@@ -78,7 +78,7 @@ final class JmxBeans implements MetricsExporter {
         }
     }
 
-    /** Registers the beans that are new, and lets those go whose time is over. */
+    /** Registers new beans and unregisters obsolete ones. */
     synchronized void look() {
         if (tree == null || closed) {
             return;
@@ -93,7 +93,7 @@ final class JmxBeans implements MetricsExporter {
             LOG.debug("the JMX beans stay as they are: {}", busy.getMessage());
             return;
         } catch (RuntimeException failure) {
-            // The next look may find out more, and a server does not depend on being watched.
+            // The next poll may succeed, and a monitoring failure must not affect the server.
             LOG.warn("the JMX beans stay as they are", failure);
             return;
         }
@@ -109,7 +109,7 @@ final class JmxBeans implements MetricsExporter {
         });
     }
 
-    /** Several servers of one process each have a number. */
+    /** Registers the metrics bean under the first free number, because one process can run several servers. */
     private @Nullable ObjectName registerMetrics(Bean bean) {
         for (int number = 1; number <= SERVERS_MAX; number++) {
             try {
@@ -151,7 +151,7 @@ final class JmxBeans implements MetricsExporter {
         }
     }
 
-    /** The name of the bean with all metrics; {@code null} while there is none. */
+    /** Returns the name of the metrics bean, or {@code null} if it is not registered. */
     synchronized @Nullable ObjectName metricsName() {
         return metrics;
     }
@@ -161,7 +161,7 @@ final class JmxBeans implements MetricsExporter {
         closed = true;
         Thread looking = thread;
         if (looking != null) {
-            // It may wait for an answer that a server which stops does not give any more.
+            // The thread may be waiting for a response that a stopping server will never send.
             looking.interrupt();
             try {
                 looking.join();

@@ -7,11 +7,11 @@ import io.zookit.spi.metrics.MetricsExporterProvider;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 
-/** Provides the plugin {@code jmx}. */
+/** Provides the {@code jmx} plugin. */
 public final class JmxProvider implements MetricsExporterProvider {
     private static final int CONNECTIONS_MAX = 100_000;
 
-    /** Called by the loader. */
+    /** Creates the provider. Called by the service loader. */
     public JmxProvider() {}
 
     @Override

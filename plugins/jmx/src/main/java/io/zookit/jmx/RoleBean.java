@@ -1,6 +1,6 @@
 package io.zookit.jmx;
 
-/** What a member of an ensemble is at the moment, which names one of its beans. */
+/** The current role of an ensemble member, which determines the name of its role bean. */
 enum RoleBean {
     LEADER("Leader", "leading"),
     FOLLOWER("Follower", "following"),
@@ -26,17 +26,17 @@ enum RoleBean {
         return Boolean.TRUE.equals(facts.find("zabstate", "voting")) ? FOLLOWER : OBSERVER;
     }
 
-    /** The name of the bean. */
+    /** Returns the name of the bean. */
     String bean() {
         return bean;
     }
 
-    /** The word for it in the attribute {@code State}. */
+    /** Returns the value of the {@code State} attribute. */
     String state() {
         return state;
     }
 
-    /** Whether clients are served, so that there are beans of the tree and of connections. */
+    /** Returns whether this role serves clients and therefore has data tree and connection beans. */
     boolean serves() {
         return this != ELECTION;
     }
