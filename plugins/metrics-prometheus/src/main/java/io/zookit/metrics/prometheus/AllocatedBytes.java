@@ -18,7 +18,10 @@ import javax.management.openmbean.CompositeData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How much was allocated in each memory pool: what it has grown by between and during garbage collections. Any thread. */
+/**
+ * Tracks the bytes allocated in each memory pool, computed as the pool's growth between and during garbage collections.
+ * Thread-safe.
+ */
 final class AllocatedBytes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AllocatedBytes.class);
 
@@ -68,7 +71,7 @@ final class AllocatedBytes implements AutoCloseable {
         });
     }
 
-    /** Bytes by the name of the pool; none before the first garbage collection. */
+    /** Returns the allocated bytes by pool name. The map is empty before the first garbage collection. */
     synchronized Map<String, Long> byPool() {
         return new TreeMap<>(allocated);
     }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whose names the metrics have. ZooKeeper 3.10 has another library than 3.9, which ends the names of all counters in {@code _total} and has
- * other names for some metrics of the Java process.
+ * The naming convention of exported metrics. ZooKeeper 3.10 uses a different Prometheus library than 3.9. That library
+ * appends {@code _total} to every counter name and renames some JVM metrics.
  */
 enum Naming {
-    /** Those of ZooKeeper 3.9, which dashboards and alerts ask for. */
+    /** The names of ZooKeeper 3.9, which existing dashboards and alerts query. */
     OF_3_9("3.9"),
-    /** Those of ZooKeeper 3.10. */
+    /** The names of ZooKeeper 3.10. */
     OF_3_10("3.10"),
-    /** Each metric under both, where they differ. */
+    /** Both names, where they differ. */
     BOTH("both");
 
     private static final String TOTAL = "_total";
@@ -38,12 +38,12 @@ enum Naming {
         this.word = word;
     }
 
-    /** The one that a setting means. */
+    /** Returns the convention for a setting value, or empty if the value is invalid. */
     static Optional<Naming> of(String word) {
         return Stream.of(values()).filter(each -> each.word.equals(word)).findFirst();
     }
 
-    /** A metric of the server under the names that are wanted. */
+    /** Returns a metric under each name that this convention exports. */
     List<Metric> named(Metric metric) {
         Metric later = renamed(metric);
         return switch (this) {

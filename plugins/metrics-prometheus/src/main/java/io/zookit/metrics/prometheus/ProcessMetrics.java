@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics of the Java process, under the names that ZooKeeper 3.9 has for them. Any thread. */
+/** Collects JVM and process metrics, under the names that ZooKeeper 3.9 uses. Thread-safe. */
 final class ProcessMetrics implements AutoCloseable {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final double NANOS_PER_SECOND = 1e9;
@@ -36,7 +36,7 @@ final class ProcessMetrics implements AutoCloseable {
 
     private final AllocatedBytes allocated = new AllocatedBytes();
 
-    /** Begins to hear of garbage collections. */
+    /** Starts listening for garbage collection notifications. */
     void open() {
         allocated.open();
     }
@@ -46,7 +46,7 @@ final class ProcessMetrics implements AutoCloseable {
         allocated.close();
     }
 
-    /** All of them. */
+    /** Returns the current values of all JVM and process metrics. */
     List<Metric> metrics() {
         List<Metric> metrics = new ArrayList<>();
         memory(metrics);
@@ -100,7 +100,7 @@ final class ProcessMetrics implements AutoCloseable {
         Map<String, MemoryUsage> pools = new LinkedHashMap<>();
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             MemoryUsage usage = pool.getUsage();
-            // A pool that is no longer valid has none.
+            // The usage is null if the pool is no longer valid.
             if (usage != null) {
                 pools.put(pool.getName(), usage);
             }
@@ -151,7 +151,7 @@ final class ProcessMetrics implements AutoCloseable {
             byState.put(state, 0L);
         }
         for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds(), 0)) {
-            // A thread that has ended meanwhile has none.
+            // The entry is null if the thread has terminated in the meantime.
             if (thread != null) {
                 byState.merge(thread.getThreadState(), 1L, Long::sum);
             }
@@ -230,7 +230,10 @@ final class ProcessMetrics implements AutoCloseable {
         residence(metrics);
     }
 
-    /** Java opens a file to count them, and fails as if it were broken where there is no descriptor left: then all are in use. */
+    /**
+     * Returns the number of open file descriptors. The JDK needs a descriptor to count them and throws an internal
+     * error if none is left, which means that all are in use.
+     */
     private static long openFiles(UnixOperatingSystemMXBean unix) {
         try {
             return unix.getOpenFileDescriptorCount();
@@ -239,7 +242,7 @@ final class ProcessMetrics implements AutoCloseable {
         }
     }
 
-    /** Linux alone tells these two. */
+    /** Adds the resident and virtual memory sizes, which are available only on Linux. */
     private static void residence(List<Metric> metrics) {
         if (!Files.isReadable(STATUS)) {
             return;

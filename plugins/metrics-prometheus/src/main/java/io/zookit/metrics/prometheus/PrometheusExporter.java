@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The port that Prometheus asks: {@code /metrics}, {@code /livez} and {@code /readyz}. */
+/** The HTTP endpoint that Prometheus scrapes. Serves {@code /metrics}, {@code /livez} and {@code /readyz}. */
 final class PrometheusExporter implements MetricsExporter {
     private static final PluginPort.Offer OFFER = new PluginPort.Offer(
             "metrics for Prometheus", "/metrics", "set metricsProvider.httpHost and metricsProvider.httpPort");
@@ -28,8 +28,10 @@ final class PrometheusExporter implements MetricsExporter {
     private final ProcessMetrics process = new ProcessMetrics();
 
     /**
-     * @param ports one or two, which give the same answers
-     * @param withProcess whether the metrics of the Java process are told too
+     * Creates the exporter.
+     *
+     * @param ports one or two ports, which serve the same content
+     * @param withProcess whether JVM and process metrics are also exported
      */
     PrometheusExporter(List<PluginPort> ports, boolean withProcess, Naming naming) {
         this.ports = List.copyOf(ports);
@@ -48,7 +50,7 @@ final class PrometheusExporter implements MetricsExporter {
         }
     }
 
-    /** Where the first port listens; {@code null} while it does not. */
+    /** Returns the address of the first port, or {@code null} if it is not listening. */
     @Nullable
     InetSocketAddress address() {
         return ports.get(0).address();
@@ -65,6 +67,8 @@ final class PrometheusExporter implements MetricsExporter {
     }
 
     /**
+     * Responds to a scrape.
+     *
      * @param names the names of the samples to return; empty for all
      */
     private HttpAnswer metrics(WatchedServer server, Set<String> names) {

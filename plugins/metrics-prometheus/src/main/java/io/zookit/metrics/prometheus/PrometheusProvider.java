@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Provides the plugin {@code prometheus}. */
+/** Provides the {@code prometheus} plugin. */
 public final class PrometheusProvider implements MetricsExporterProvider {
     private static final int PORT_MAX = 65_535;
     private static final int STANDARD_PORT = 7000;
-    /** In the place of a port that is not wanted. */
+    /** The port number that disables a port. */
     private static final int NONE = -1;
 
     private static final long REQUEST_MILLIS = 10_000;
@@ -58,7 +58,7 @@ public final class PrometheusProvider implements MetricsExporterProvider {
                     "Whose names the metrics have: 3.9, or 3.10, where counters end in _total; or both, for the time in which"
                             + " dashboards change."));
 
-    /** Called by the loader. */
+    /** Creates the provider. Called by the service loader. */
     public PrometheusProvider() {}
 
     @Override

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes metrics in the text format of Prometheus, version 0.0.4.
+ * Writes metrics in the Prometheus text format, version 0.0.4.
  *
- * <p>Why not the Java library of Prometheus: it ends the name of each counter in {@code _total}, and refuses to be told otherwise. The
- * counters of ZooKeeper 3.9, which dashboards and alerts ask for, do not end so.
+ * <p>The Prometheus Java library is not used because it always appends {@code _total} to counter names. The counters of
+ * ZooKeeper 3.9, which existing dashboards and alerts query, do not have that suffix.
  */
 final class PrometheusText {
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -21,6 +21,8 @@ final class PrometheusText {
     private final Set<String> names;
 
     /**
+     * Creates an empty document.
+     *
      * @param names the names of the samples to write; empty for all
      */
     PrometheusText(Set<String> names) {
@@ -63,7 +65,7 @@ final class PrometheusText {
         return Double.toString(value);
     }
 
-    /** Quotes are special only where the text stands between some. */
+    /** Appends an escaped value. Double quotes need escaping only within a quoted label value. */
     private void escape(String value, boolean quoted) {
         for (int i = 0; i < value.length(); i++) {
             char next = value.charAt(i);

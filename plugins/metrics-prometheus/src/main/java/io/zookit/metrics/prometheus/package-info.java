@@ -1,4 +1,4 @@
-/** Answers Prometheus with the numbers of the server, and probes with its health. */
+/** Serves metrics to Prometheus, and health checks to liveness and readiness probes. */
 @NullMarked
 package io.zookit.metrics.prometheus;
 
