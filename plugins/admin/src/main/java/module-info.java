@@ -1,4 +1,4 @@
-/** The commands of ZooKeeper's admin server over HTTP. */
+/** Serves the commands of ZooKeeper's admin server over HTTP. */
 module io.zookit.admin {
     requires io.zookit.http;
     requires io.zookit.model;

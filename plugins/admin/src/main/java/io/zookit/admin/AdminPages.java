@@ -22,15 +22,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of commands, each command, the pages of health, and those that other plugins have. As Apache ZooKeeper's admin server has it, an
- * answer has the status 200 also when its field {@code error} says why there is none.
+ * Routes HTTP requests to the command list, the commands, the health checks and the pages of other plugins. As in
+ * Apache ZooKeeper's admin server, a command that reports a failure in its {@code error} field still returns status
+ * 200.
  */
 final class AdminPages {
     private static final int OK = 200;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
-    /** Answered by each server that serves, and by no other. */
+    /** A command that succeeds if and only if the server is serving clients. */
     private static final String SERVES = "ruok";
 
     /** The commands that change state, besides the {@link StateCommands}. */
@@ -47,10 +48,12 @@ final class AdminPages {
     private final BooleanSupplier isLocal;
 
     /**
-     * @param commands those that give away or replace all data
+     * Creates the request router.
+     *
+     * @param commands the commands that export or replace all data
      * @param guard rejects requests that pages of other sites trigger
-     * @param path where the list of commands is
-     * @param isLocal whether only this machine reaches the port; asked for each request
+     * @param path the URL path of the command list
+     * @param isLocal returns whether the port is bound to loopback; called for each request
      */
     AdminPages(
             WatchedServer server, StateCommands commands, CrossSiteGuard guard, String path, BooleanSupplier isLocal) {
@@ -149,7 +152,7 @@ final class AdminPages {
         }
     }
 
-    /** Apache's server says the full name also when it was asked by a short one. */
+    /** Resolves an alias. Apache ZooKeeper's response has the primary name even if the request used an alias. */
     private String fullName(String asked) {
         return server.commands().stream()
                 .filter(command -> command.aliases().contains(asked))
@@ -158,7 +161,7 @@ final class AdminPages {
                 .orElse(asked);
     }
 
-    /** What each answer in JSON ends with. */
+    /** Returns the fields of a JSON response, followed by the command name and the error that end every response. */
     static Map<String, @Nullable Object> fields(
             String name, Map<String, ? extends @Nullable Object> facts, @Nullable String error) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(facts);

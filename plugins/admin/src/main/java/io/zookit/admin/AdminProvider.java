@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Provides the plugin {@code admin}. */
+/** Provides the {@code admin} plugin. */
 public final class AdminProvider implements MetricsExporterProvider {
     private static final int PORT_MAX = 65_535;
 
@@ -70,7 +70,7 @@ public final class AdminProvider implements MetricsExporterProvider {
                     "How often each of both may be, in milliseconds.",
                     List.of("admin.rateLimiterIntervalInMS")));
 
-    /** Called by the loader. */
+    /** Creates the provider. Called by the service loader. */
     public AdminProvider() {}
 
     @Override

@@ -6,7 +6,7 @@ import io.zookit.spi.metrics.WatchedServer;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** The port that administrators and their scripts ask. */
+/** The admin server: the HTTP port that serves admin commands. */
 final class AdminServer implements MetricsExporter {
     private static final String REMEDY = "set admin.serverAddress and admin.serverPort, or admin.enableServer=false";
 
@@ -16,9 +16,11 @@ final class AdminServer implements MetricsExporter {
     private final String path;
 
     /**
-     * @param commands those that give away or replace all data
+     * Creates the admin server.
+     *
+     * @param commands the commands that export or replace all data
      * @param guard rejects requests that pages of other sites trigger
-     * @param path where the list of commands is
+     * @param path the URL path of the command list
      */
     AdminServer(PluginPort port, StateCommands commands, CrossSiteGuard guard, String path) {
         this.port = port;
@@ -33,13 +35,16 @@ final class AdminServer implements MetricsExporter {
         port.open(new PluginPort.Offer("admin commands", path, REMEDY), pages::answer, pages::isBulk);
     }
 
-    /** Whether only this machine reaches the port. Asked by the first requests, the port may be about to say where it is. */
+    /**
+     * Returns whether the port is bound to loopback. The first requests can arrive before the port has published its
+     * address; it then counts as local, which applies the stricter host check.
+     */
     private boolean isLocal() {
         InetSocketAddress address = port.address();
         return address == null || address.getAddress().isLoopbackAddress();
     }
 
-    /** Where it listens; {@code null} while it does not. */
+    /** Returns the bound address, or {@code null} if the port is not listening. */
     @Nullable
     InetSocketAddress address() {
         return port.address();

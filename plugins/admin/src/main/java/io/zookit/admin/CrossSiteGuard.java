@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Detects requests that a page of another site triggers in a browser. Most commands need no password, so a browser that can reach the port must
- * not become a way in. Clients that are not browsers are unaffected.
+ * Detects requests that a page of another site triggers in a browser. Most commands need no password, so other sites
+ * must not be able to run them through a browser that can reach the port. Other clients are unaffected.
  */
 final class CrossSiteGuard {
-    /** {@code localhost} and literal addresses: names that no other site can have. */
+    /** Matches {@code localhost} and IP addresses, which another site cannot use as its host name. */
     private static final Pattern OWN_NAME =
             Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
@@ -28,16 +28,16 @@ final class CrossSiteGuard {
     /**
      * Creates a guard that accepts these host names in addition to {@code localhost} and IP addresses.
      *
-     * @param names in lower case, without a port
+     * @param names the host names, in lower case and without a port
      */
     CrossSiteGuard(Set<String> names) {
         this.names = names;
     }
 
     /**
-     * Reads the names.
+     * Creates a guard for the host names in the settings.
      *
-     * @throws io.zookit.spi.SettingException if one is not a host name
+     * @throws io.zookit.spi.SettingException if an entry is not a host name
      */
     static CrossSiteGuard of(Settings settings) {
         Set<String> names = Arrays.stream(settings.text("hostNames").orElse("").split(",", -1))
@@ -75,7 +75,10 @@ final class CrossSiteGuard {
         return !isBrowser(request) || (hasKnownHost(request) && hasOwnReferrer(request));
     }
 
-    /** PowerShell also calls itself Mozilla, but sends no language. A page can remove neither header without a CORS preflight. */
+    /**
+     * Returns whether a request comes from a browser. PowerShell's user agent also starts with Mozilla, but it sends no
+     * Accept-Language header. A page can remove neither header without a CORS preflight.
+     */
     private static boolean isBrowser(HttpRequest request) {
         return request.header("origin").isPresent()
                 || (request.header("user-agent").orElse("").startsWith("Mozilla/")

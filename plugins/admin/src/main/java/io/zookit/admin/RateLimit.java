@@ -3,7 +3,7 @@ package io.zookit.admin;
 import io.zookit.spi.ServerClock;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Lets something happen once in an interval. Any thread. */
+/** A rate limiter that permits one action per interval. Thread-safe. */
 final class RateLimit {
     private final ServerClock clock;
     private final long intervalMillis;
@@ -16,7 +16,7 @@ final class RateLimit {
         this.intervalMillis = intervalMillis;
     }
 
-    /** Takes the turn of this interval: 0 when there is one, else how long to wait for it, in milliseconds. */
+    /** Tries to acquire this interval's permit. Returns 0 on success, or else the milliseconds until the next one. */
     synchronized long take() {
         long nowMillis = clock.monotonicMillis();
         if (nowMillis >= nextMillis) {
@@ -27,7 +27,7 @@ final class RateLimit {
         return nextMillis - nowMillis;
     }
 
-    /** How often there was none. */
+    /** Returns the number of refused attempts. */
     long refused() {
         return refused.get();
     }

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The commands {@code snapshot} and {@code restore}: all data as a stream of bytes, in the format of Apache ZooKeeper's snapshots. Names, headers,
- * states and the order of the checks are those of its admin server.
+ * The {@code snapshot} and {@code restore} commands, which export and replace all data as a byte stream in Apache
+ * ZooKeeper's snapshot format. Names, headers, status codes and the order of the checks match its admin server.
  */
 final class StateCommands {
     private static final Command SNAPSHOT = new Command("snapshot", List.of("snap"));
@@ -50,10 +50,12 @@ final class StateCommands {
     private final boolean mayRestore;
 
     /**
-     * @param snapshots how often one is taken
-     * @param restores how often the data is replaced
-     * @param mayTake whether snapshots are switched on
-     * @param mayRestore whether restoring is
+     * Creates the commands.
+     *
+     * @param snapshots limits the rate of snapshots
+     * @param restores limits the rate of restores
+     * @param mayTake whether snapshots are enabled
+     * @param mayRestore whether restores are enabled
      */
     StateCommands(RateLimit snapshots, RateLimit restores, boolean mayTake, boolean mayRestore) {
         this.snapshots = snapshots;
@@ -62,12 +64,12 @@ final class StateCommands {
         this.mayRestore = mayRestore;
     }
 
-    /** Both, for the list of commands. */
+    /** Returns both commands, for the command list. */
     static List<Command> names() {
         return List.of(RESTORE, SNAPSHOT);
     }
 
-    /** The command of a name; empty for any other. */
+    /** Returns the command with the given name or alias, or empty if it is neither of the two. */
     static Optional<Command> find(String name) {
         return names().stream()
                 .filter(command ->
@@ -76,10 +78,10 @@ final class StateCommands {
     }
 
     /**
-     * Answers one.
+     * Runs a command.
      *
      * @param command one of {@link #names}
-     * @param state all data of the server
+     * @param state provides access to all data of the server
      */
     HttpAnswer answer(Command command, HttpRequest request, StateAccess state) {
         boolean takes = command.equals(SNAPSHOT);
@@ -139,7 +141,7 @@ final class StateCommands {
         return answer.with("last_zxid", Zxid.text(taken.zxid())).with("snapshot_size", Long.toString(stream.length()));
     }
 
-    /** A snapshot as the body of an answer. */
+    /** A response body that streams a snapshot. */
     private record Stream(SnapshotStream snapshot) implements HttpBody {
         @Override
         public long length() {

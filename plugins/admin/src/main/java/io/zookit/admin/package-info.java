@@ -1,4 +1,4 @@
-/** The commands of ZooKeeper's admin server over HTTP. */
+/** Serves the commands of ZooKeeper's admin server over HTTP. */
 @NullMarked
 package io.zookit.admin;
 
