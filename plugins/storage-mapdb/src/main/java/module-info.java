@@ -1,4 +1,4 @@
-/** Keeps a server's memory in files: the log on MapDB volumes, snapshots in MapDB sorted tables. */
+/** Storage plugin that keeps the transaction log on MapDB volumes and snapshots in MapDB sorted tables. */
 module io.zookit.storage.mapdb {
     requires io.zookit.disk;
     requires io.zookit.spi;

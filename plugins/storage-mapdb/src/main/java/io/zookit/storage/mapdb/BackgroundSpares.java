@@ -13,28 +13,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills one file ahead on a thread of its own, so that the log thread need not write zeros while clients wait. The thread lasts as long as
- * that takes.
+ * Preallocates one zero-filled segment file on a background thread, so that the log thread does not write zeros while
+ * clients wait. Each file gets its own thread, which exits when the file is complete.
  */
 final class BackgroundSpares implements Spares {
     private static final Logger LOGGER = LoggerFactory.getLogger(BackgroundSpares.class);
 
-    /** What the thread has for the log; guarded by this. */
+    /** State of the preallocation. Guarded by the enclosing instance. */
     private enum State {
-        /** Nothing, and nothing wanted. */
+        /** No file is available or requested. */
         IDLE,
-        /** A file is wanted or being made. */
+        /** A file has been requested and is being filled. */
         WANTED,
-        /** {@link #spare} waits to be taken. */
+        /** {@link #spare} is available. */
         READY,
-        /** Over. */
+        /** No further files are prepared. */
         CLOSED
     }
 
-    /** How much longer the disk is left to others after each step than the step has taken. */
+    /** Length of the pause after each fill step, as a multiple of the duration of that step. */
     private static final int PAUSES_PER_STEP = 3;
 
-    /** So long passes after an attempt that was in vain: the log wishes for a file with each write, and the next attempt would end like the last. */
+    /**
+     * Delay after a failed attempt. The log requests a file on every write, and an immediate retry would fail the same
+     * way.
+     */
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final String NAME = "log.spare";
@@ -50,13 +53,15 @@ final class BackgroundSpares implements Spares {
     private boolean wasInVain;
     private long triedNanos;
     private final CountDownLatch closes = new CountDownLatch(1);
-    /** Of the thread. */
+    /** Used only by the background thread. */
     private long stepBeganNanos;
 
     /**
-     * @param directory where the files are made
-     * @param bytes the usual length
-     * @param threads makes a thread for each file; {@link #close} waits for it
+     * Creates the preallocator and reuses the spare file of the previous run, if there is one.
+     *
+     * @param directory the directory in which files are created
+     * @param bytes the default segment size
+     * @param threads creates one thread per file; {@link #close} waits for that thread
      */
     BackgroundSpares(DiskCalls disk, ServerClock clock, Path directory, long bytes, ThreadFactory threads) {
         this.disk = disk;
@@ -85,7 +90,7 @@ final class BackgroundSpares implements Spares {
                     ? null
                     : SpareFile.filled(disk, directory, NAME, bytes, this::stopsAfterPause);
         } catch (StorageException e) {
-            // The log goes on without; if the disk is full it will find out itself, and stop.
+            // The log continues without a spare file. If the disk is full, its own write fails and stops it.
             LOGGER.warn("No log file could be prepared: {}", e.getMessage());
         }
         deliver(made);
@@ -100,7 +105,10 @@ final class BackgroundSpares implements Spares {
         }
     }
 
-    /** Between two steps the log has the disk to itself: its forces would wait behind the zeros, each for a whole step. */
+    /**
+     * Pauses between two fill steps and returns whether to stop. The pause leaves the disk to the log, whose fsyncs
+     * would otherwise each wait for a whole step.
+     */
     private boolean stopsAfterPause() {
         long stepMillis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - stepBeganNanos);
         try {
@@ -123,7 +131,7 @@ final class BackgroundSpares implements Spares {
         }
     }
 
-    /** The log thread must not fail because of a file that only makes it faster. */
+    /** Starts the thread. Preallocation is only an optimization, so a failure must not reach the log thread. */
     private void start(Thread preparing) {
         try {
             preparing.start();
@@ -144,17 +152,20 @@ final class BackgroundSpares implements Spares {
         return filled != null ? filled : SpareFile.empty(disk, directory, "log.empty", fitting(bytesMin));
     }
 
-    /** The usual length, or half of the room that is left: the log goes on in ever smaller files until the disk is really full. */
+    /**
+     * Returns the default size or half of the free space, whichever is smaller, but at least the given minimum. The log
+     * thus continues in ever smaller files until the disk is full.
+     */
     private long fitting(long bytesMin) {
         return Math.max(bytesMin, Math.min(bytes, usableBytes() / 2));
     }
 
-    /** A file that is filled ahead only makes writes faster: it must not take the room that they need. */
+    /** Returns the free space. Preallocation is only an optimization and must not use space that writes need. */
     private long usableBytes() {
         try {
             return disk.usableBytes(directory);
         } catch (IOException untold) {
-            // The next attempt to make the file finds out.
+            // If the problem persists, creating the file reports it.
             return Long.MAX_VALUE;
         }
     }

@@ -5,7 +5,10 @@ import java.io.IOException;
 import org.mapdb.DataInput2;
 import org.mapdb.serializer.SerializerByteArray;
 
-/** MapDB's byte arrays, in MapDB's format, but a damaged table cannot make it allocate more than a block. */
+/**
+ * MapDB's byte array serializer with added bounds checks, so that a corrupt table cannot cause an allocation larger
+ * than a block. The format is unchanged.
+ */
 final class BlockSerializer extends SerializerByteArray {
     @Override
     public byte[][] valueArrayDeserialize(DataInput2 in, int size) throws IOException {

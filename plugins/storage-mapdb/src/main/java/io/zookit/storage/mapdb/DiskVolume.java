@@ -12,9 +12,11 @@ import org.mapdb.DataInput2;
 import org.mapdb.volume.Volume;
 
 /**
- * A MapDB volume over one file of {@link DiskCalls}. Compared with the volumes of MapDB 3.1.0 it forces without the time of
- * change ({@code force(false)}), never maps memory (a full disk must be an exception, not a signal), and every failure is a
- * {@link StorageException} that names the file. What neither the log nor a sorted table uses is refused.
+ * A MapDB volume backed by one file of {@link DiskCalls}.
+ *
+ * <p>Unlike the volumes of MapDB 3.1.0, it syncs without the modification time ({@code force(false)}) and never maps
+ * memory, because a full disk must raise an exception rather than a signal. Every failure is a {@link StorageException}
+ * that names the file. Operations that neither the log nor a sorted table needs are unsupported.
  */
 final class DiskVolume extends Volume {
     private final Path path;
@@ -28,7 +30,7 @@ final class DiskVolume extends Volume {
     /**
      * Opens a file as a volume.
      *
-     * @throws StorageException when that fails
+     * @throws StorageException if the file cannot be opened
      */
     static DiskVolume open(DiskCalls disk, Path path, DiskCalls.Access access) {
         try {
@@ -44,7 +46,7 @@ final class DiskVolume extends Volume {
 
     @Override
     public void ensureAvailable(long offset) {
-        // A file grows by being written; holes are never made.
+        // Writes extend the file, so there is nothing to reserve. Sparse files are never created.
     }
 
     @Override
@@ -103,7 +105,7 @@ final class DiskVolume extends Volume {
 
     @Override
     public DataInput2 getDataInput(long offset, int length) {
-        // A damaged table can ask for anything; a sound one for no more than a page.
+        // A corrupt table can request any length; a valid one never requests more than a page.
         if (length > SnapshotLayout.PAGE_BYTES) {
             throw new StorageException("the table in " + path + " asks for " + length + " bytes at once", null);
         }

@@ -10,7 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The names of our files: a word, a dot and a zxid in 16 hexadecimal digits, so that the order of names is that of zxids. */
+/**
+ * Builds and parses file names. A name is a prefix that ends with a dot, followed by a zxid in 16 hexadecimal digits,
+ * so names sort in zxid order.
+ */
 final class FileNames {
     static final String LOG = "log.";
     static final String SNAPSHOT = "snapshot.";
@@ -26,9 +29,9 @@ final class FileNames {
     }
 
     /**
-     * The zxids of all files with a prefix, ascending.
+     * Returns the zxids of all files with the given prefix, in ascending order.
      *
-     * @throws StorageException when the directory cannot be read
+     * @throws StorageException if the directory cannot be read
      */
     static List<Long> zxids(DiskCalls disk, Path directory, String prefix) {
         List<Long> zxids = new ArrayList<>();

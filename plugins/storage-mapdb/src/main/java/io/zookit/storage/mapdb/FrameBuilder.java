@@ -6,19 +6,19 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Collects records into a frame, in one buffer that is used again and again. The frame begins as far into the buffer as into its
- * block of the file, so that it can be written in whole blocks. Used by the log thread.
+ * Collects records into a frame in a reusable buffer. The frame has the same offset in the buffer as in its file block,
+ * so it can be written in whole blocks. Not thread-safe; used only by the log thread.
  */
 final class FrameBuilder {
     private static final int INITIAL_BYTES = 16 * 1024;
-    // A buffer that large batches have blown up further than this is given back after so many small ones.
-    // Not at once: where such buffers are made and dropped in a row, the runtime stops all threads to collect them.
+    // A buffer that has grown beyond KEPT_BYTES is released only after SMALL_FRAMES consecutive small frames.
+    // Allocating and dropping such buffers in quick succession causes stop-the-world garbage collections.
     private static final int KEPT_BYTES = 4 << 20;
     private static final int SMALL_FRAMES = 1_000;
 
     private static final int LARGEST_BUFFER = Integer.MAX_VALUE - 2 * DiskBlocks.BYTES;
 
-    /** As many as end a frame and its last block, at most. */
+    /** Enough zeros to pad any frame to the end of its last block. */
     private static final byte[] ZEROS = new byte[2 * DiskBlocks.BYTES];
 
     private final CRC32C crc = new CRC32C();
@@ -34,17 +34,17 @@ final class FrameBuilder {
         return count == 0;
     }
 
-    /** The zxid of the first record; only when there is one. */
+    /** Returns the zxid of the first record. Undefined if the frame is empty. */
     long firstZxid() {
         return firstZxid;
     }
 
-    /** The zxid of the last record; only when there is one. */
+    /** Returns the zxid of the last record. Undefined if the frame is empty. */
     long lastZxid() {
         return lastZxid;
     }
 
-    /** How many bytes the frame takes in the segment. */
+    /** Returns the number of bytes that the frame occupies in the segment. */
     int paddedLength() {
         return FrameLayout.padded(frame.position() - start);
     }
@@ -69,7 +69,7 @@ final class FrameBuilder {
     }
 
     private void reserve(int bytes) {
-        // Room for the zeros to the end of the block, too.
+        // Include space for the padding up to the end of the block.
         long needed = (long) frame.position() + bytes + DiskBlocks.BYTES;
         Check.state(needed <= LARGEST_BUFFER, "one record is smaller than 2 GiB");
         if (needed > frame.capacity()) {
@@ -79,11 +79,12 @@ final class FrameBuilder {
     }
 
     /**
-     * Completes the frame for a place in a segment.
+     * Completes the frame for a given position in a segment.
      *
-     * @param offset where the frame begins in the segment
-     * @param before what stands in the same block before it
-     * @return whole blocks, the one it begins in first, to be written from position to limit before anything else is called here
+     * @param offset the offset of the frame in the segment
+     * @param before the bytes that precede the frame in its first block
+     * @return whole blocks, starting with the block in which the frame starts; write them from position to limit before
+     *     calling any other method
      */
     ByteBuffer seal(SegmentHeader segment, long offset, ByteBuffer before, long previousZxid, long syncedOffset) {
         moveTo(DiskBlocks.within(offset));
@@ -102,7 +103,7 @@ final class FrameBuilder {
         return frame.limit(end).position(0);
     }
 
-    /** When the frame goes to another place than was expected: the log went on in another file. */
+    /** Moves the records if the frame starts at a different block offset than expected, as after a segment roll. */
     private void moveTo(int newStart) {
         if (newStart != start) {
             int from = start + FrameLayout.HEADER_BYTES;
@@ -116,9 +117,9 @@ final class FrameBuilder {
     }
 
     /**
-     * Begins the next frame.
+     * Starts the next frame.
      *
-     * @param offset where it will stand in the segment, as far as is known
+     * @param offset the expected offset of the frame in the segment
      */
     void clear(long offset) {
         count = 0;

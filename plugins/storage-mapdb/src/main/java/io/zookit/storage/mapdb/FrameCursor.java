@@ -3,15 +3,18 @@ package io.zookit.storage.mapdb;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** A walk over the frames of one segment, and over the records of each. Every frame is checked before it is shown. */
+/**
+ * Iterates over the frames of one segment and over the records of each frame. Every frame is validated before its
+ * records are exposed. Not thread-safe.
+ */
 final class FrameCursor {
-    /** What stands at the place the cursor has come to. */
+    /** Result of advancing the cursor. */
     enum Step {
         /** A valid frame. */
         FRAME,
-        /** Nothing: the length is zero or the limit is reached. */
+        /** No further frame: the length field is zero or the limit has been reached. */
         END,
-        /** Bytes that are no valid frame; {@link #problem} says why. */
+        /** Bytes that are not a valid frame; {@link #problem} returns the reason. */
         BAD
     }
 
@@ -40,7 +43,9 @@ final class FrameCursor {
     private long zxid;
 
     /**
-     * @param start where the first frame begins
+     * Creates a cursor.
+     *
+     * @param start the offset of the first frame
      */
     FrameCursor(DiskVolume volume, SegmentHeader header, long start) {
         this.volume = volume;
@@ -50,9 +55,10 @@ final class FrameCursor {
     }
 
     /**
-     * Steps to the next frame. After {@link Step#END} or {@link Step#BAD} the cursor stays, and may be asked again.
+     * Advances to the next frame. After {@link Step#END} or {@link Step#BAD} the cursor does not move, and the call can
+     * be repeated.
      *
-     * @param limit nothing at or after this offset is looked at; within the file
+     * @param limit the exclusive end offset for reads; must not exceed the file length
      */
     Step next(long limit) {
         offset = next;
@@ -115,10 +121,10 @@ final class FrameCursor {
         return Step.BAD;
     }
 
-    /** Gets bytes from {@link #offset} on into the window; returns where in it they begin. */
+    /** Loads bytes starting at {@link #offset} into the window and returns their position in the window. */
     private int load(int bytes, long limit) {
         if (offset < windowOffset || offset + bytes > windowOffset + windowBytes) {
-            // As much as is read at once, but not more than there is.
+            // Read a full window, but not beyond the limit.
             long usual = Math.min(WINDOW_BYTES, limit - offset);
             if (bytes > window.capacity() || usual > window.capacity()) {
                 long wanted = bytes > WINDOW_BYTES ? 2L * window.capacity() : usual;
@@ -134,7 +140,7 @@ final class FrameCursor {
         return (int) (offset - windowOffset);
     }
 
-    /** Steps to the next record of the frame; false when there is none. */
+    /** Advances to the next record of the frame. Returns false if there is none. */
     boolean nextRecord() {
         if (recordsLeft == 0) {
             return false;
@@ -148,27 +154,27 @@ final class FrameCursor {
         return true;
     }
 
-    /** The zxid of the current record. */
+    /** Returns the zxid of the current record. */
     long zxid() {
         return zxid;
     }
 
-    /** The current record, valid until the next step. */
+    /** Returns the current record. The buffer is valid until the cursor advances. */
     ByteBuffer record() {
         return record;
     }
 
-    /** Where the current frame begins, or where there is none. */
+    /** Returns the offset of the current frame, or the offset at which no valid frame was found. */
     long offset() {
         return offset;
     }
 
-    /** Where the frame after the current one begins. */
+    /** Returns the offset of the frame after the current one. */
     long end() {
         return next;
     }
 
-    /** What is wrong, after {@link Step#BAD}. */
+    /** Returns the reason for the last {@link Step#BAD}. */
     String problem() {
         return problem;
     }
@@ -185,12 +191,12 @@ final class FrameCursor {
         return syncedOffset;
     }
 
-    /** The zxid of the frame's first record; the one before it when it has none. */
+    /** Returns the zxid of the frame's first record, or the previous zxid if the frame is empty. */
     long firstZxid() {
         return firstZxid;
     }
 
-    /** The zxid of the frame's last record; the one before it when it has none. */
+    /** Returns the zxid of the frame's last record, or the previous zxid if the frame is empty. */
     long lastZxid() {
         return lastZxid;
     }

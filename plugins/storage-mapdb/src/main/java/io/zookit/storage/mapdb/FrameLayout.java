@@ -4,19 +4,18 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a frame: what one {@code sync} of the log writes. All numbers are big-endian.
+ * On-disk format of a frame, the unit that one {@code sync} of the log writes. All integers are big-endian.
  *
  * <pre>
- *    0  int   length       header and records, without the padding; 0 where the log ends
- *    4  int   crc          CRC32C of salt, offset, length and everything from 8 on
- *    8  int   mark         from the salt
- *   12  int   count        records; 0 in the frame that seals a log which was closed in order
- *   16  long  previousZxid the zxid of the record before the first of this frame
- *   24  long  syncedOffset where the log was known to be synced when this frame was written
+ *    0  int   length       header and records, excluding padding; 0 marks the end of the log
+ *    4  int   crc          CRC32C of the salt, the offset, the length and all bytes from 8 on
+ *    8  int   mark         derived from the salt
+ *   12  int   count        number of records; 0 in the frame that seals the log on a clean shutdown
+ *   16  long  previousZxid zxid of the last record before this frame
+ *   24  long  syncedOffset offset up to which the segment was synced when this frame was written
  *   32        records      each: long zxid, int length, bytes
  * </pre>
- *
- * Frames begin at multiples of 8; the padding and everything after the last frame is zero.
+ * Frames start at multiples of 8. The padding and all bytes after the last frame are zero.
  */
 final class FrameLayout {
     static final int LENGTH = 0;
@@ -37,13 +36,13 @@ final class FrameLayout {
     }
 
     /**
-     * The checksum of a frame.
+     * Computes the checksum of a frame.
      *
-     * @param crc to be used
-     * @param scratch 20 bytes or more to be used
-     * @param frame a buffer of its own, or the view of one; position and limit are changed
-     * @param start where the frame begins in the buffer
-     * @param offset where it begins in the segment: a copy of a frame elsewhere is not valid
+     * @param crc a reusable checksum instance
+     * @param scratch a reusable buffer of at least 20 bytes
+     * @param frame the buffer that contains the frame; its position and limit are modified
+     * @param start the position of the frame in the buffer
+     * @param offset the offset of the frame in the segment; included so that a copy at another offset is invalid
      */
     static int crc(CRC32C crc, ByteBuffer scratch, ByteBuffer frame, int start, long salt, long offset) {
         int length = frame.getInt(start + LENGTH);

@@ -1,10 +1,10 @@
 package io.zookit.storage.mapdb;
 
 /**
- * How the log is kept.
+ * Settings of the transaction log.
  *
- * @param segmentBytes how large a segment is made; one larger batch gets a larger one
- * @param forceSync whether a sync reaches the disk, or the operating system only
- * @param syncWarningMillis a sync that takes longer is reported
+ * @param segmentBytes the size of a segment; a batch that exceeds it gets a larger segment
+ * @param forceSync whether a sync flushes to the disk rather than only to the operating system
+ * @param syncWarningMillis the sync duration above which a warning is logged
  */
 record LogOptions(long segmentBytes, boolean forceSync, long syncWarningMillis) {}

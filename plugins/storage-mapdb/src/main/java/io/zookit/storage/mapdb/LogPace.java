@@ -1,23 +1,24 @@
 package io.zookit.storage.mapdb;
 
 /**
- * How fast the log grows, and so whether it pays to fill the next file with zeros ahead of its use. It pays for lone writes, which
- * wait for the disk; a log that fills a file in seconds is written in groups, and the processor has better things to do.
+ * Tracks the growth rate of the log to decide whether to preallocate the next segment. Preallocation speeds up single
+ * writes, which wait for the disk. A log that fills a segment within seconds is written in batches, so writing zeros
+ * would only waste CPU time.
  */
 final class LogPace {
     private static final long CALM_NANOS = 10_000_000_000L;
 
     private long begunNanos;
 
-    /** A file is begun. */
+    /** Records the start of a new segment. */
     void fileBegins(long nowNanos) {
         begunNanos = nowNanos;
     }
 
     /**
-     * Whether a file lasts for long.
+     * Returns whether the log grows slowly enough for preallocation to pay off.
      *
-     * @param halfFull whether the current one is half full
+     * @param halfFull whether the current segment is half full
      */
     boolean isCalm(long nowNanos, boolean halfFull) {
         return nowNanos - begunNanos >= (halfFull ? CALM_NANOS / 2 : CALM_NANOS);

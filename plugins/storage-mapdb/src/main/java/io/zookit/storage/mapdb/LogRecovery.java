@@ -16,29 +16,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the end of the log after a stop of any kind.
+ * Finds the end of the log after a clean shutdown or a crash.
  *
- * <p>The rule: where the last segment has no valid frame, at X, the log ends, and what stands there is the torn end of a write
- * that was never acknowledged; it is cut. Unless something shows that X was synced: a valid frame further on that says so, or a
- * later segment, which is created only after the one before is synced. Then the bytes were damaged later, and nothing is cut.
- * Segments before the last one are checked when they are read.
+ * <p>The log ends at the first offset in the last segment that has no valid frame. Any data from that offset on is a
+ * torn write that was never acknowledged, and is truncated. The exception is when there is evidence that the offset was
+ * synced: a later valid frame with a greater synced offset, or a later segment, which is created only after its
+ * predecessor is synced. In that case the data was corrupted afterwards, and recovery fails without truncating it.
+ * Earlier segments are validated when they are read.
  */
 final class LogRecovery {
     /**
-     * What was found.
+     * Result of recovery.
      *
      * @param segments all segments, oldest first
-     * @param tail where the newest one ends; {@code null} when there is none
-     * @param lastZxid the zxid of the last record, 0 when there is none
+     * @param tail the end of the newest segment, or {@code null} if there is no segment
+     * @param lastZxid the zxid of the last record, or 0 if there is none
      */
     record Found(List<LogSegment> segments, @Nullable SegmentTail tail, long lastZxid) {}
 
     /**
-     * An opened end of a segment.
+     * The end of a segment, opened for appending.
      *
-     * @param tail where frames can be added
-     * @param lastZxid the zxid of its last record, or of the one before when it has none
-     * @param hasRecords whether it has any
+     * @param tail the position at which frames are appended
+     * @param lastZxid the zxid of the segment's last record, or the previous zxid if the segment is empty
+     * @param hasRecords whether the segment contains any records
      */
     record End(SegmentTail tail, long lastZxid, boolean hasRecords) {}
 
@@ -47,7 +48,9 @@ final class LogRecovery {
     private final List<String> repairs;
 
     /**
-     * @param repairs gets a line for each thing that is repaired
+     * Creates the recovery for a log directory.
+     *
+     * @param repairs receives one message per repair
      */
     LogRecovery(DiskCalls disk, Path directory, List<String> repairs) {
         this.disk = disk;
@@ -56,9 +59,9 @@ final class LogRecovery {
     }
 
     /**
-     * Reads the headers of all segments and the whole of the last one.
+     * Reads the headers of all segments and scans the last segment completely.
      *
-     * @throws CorruptStorageException when something synced is damaged or missing
+     * @throws CorruptStorageException if synced data is corrupt or missing
      */
     Found recover() {
         List<LogSegment> segments = readHeaders();
@@ -69,7 +72,7 @@ final class LogRecovery {
             if (end.hasRecords()) {
                 return new Found(List.copyOf(segments), end.tail(), end.lastZxid());
             }
-            // The power failed after the segment was made and before its first frame was synced.
+            // The server crashed after creating the segment and before syncing its first frame.
             end.tail().close();
             removeSegment(last.path());
             repairs.add(last.path() + ": removed, it had no transactions yet");
@@ -102,11 +105,12 @@ final class LogRecovery {
     }
 
     /**
-     * Reads a segment to its end, cuts what is torn, and forces it: what survived in the system's memory only counts as durable
-     * from here on.
+     * Scans a segment to its end, truncates a torn write and syncs the file. The sync is needed because data that
+     * survived only in the page cache is treated as durable from now on.
      *
-     * @param successor a later segment that exists or has existed, {@code null} for none: this one was synced as a whole then
-     * @throws CorruptStorageException when something synced is damaged
+     * @param successor a later segment that exists or existed, which proves that this one was synced completely;
+     *     {@code null} if there is none
+     * @throws CorruptStorageException if synced data is corrupt
      */
     End openEnd(LogSegment segment, @Nullable LogSegment successor) {
         DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE);
@@ -173,24 +177,24 @@ final class LogRecovery {
         }
     }
 
-    /** The exception for bytes that are not what was written. */
+    /** Creates the exception for a corrupt segment. */
     static CorruptStorageException damaged(LogSegment segment, long offset, String problem) {
         return new CorruptStorageException(
                 segment.path() + " is damaged at offset " + offset + ": " + problem + "; " + Remedies.LOG);
     }
 
     /**
-     * Deletes a segment, durably before anything else happens: otherwise a later deletion could survive a loss of power, and
-     * this one not, and the log would have a hole.
+     * Deletes a segment and makes the deletion durable before returning. Otherwise a later deletion could survive a
+     * power failure while this one does not, leaving a gap in the log.
      */
     void removeSegment(Path path) {
         PurgedFiles.delete(disk, path);
     }
 
     /**
-     * Gives a new segment, forced before, its name.
+     * Renames a new segment, which must already be synced, to its final name and syncs the directory.
      *
-     * @throws StorageException when that fails
+     * @throws StorageException if either step fails
      */
     void nameSegment(DiskVolume volume, Path path) {
         try {

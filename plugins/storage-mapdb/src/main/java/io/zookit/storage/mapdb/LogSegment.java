@@ -2,7 +2,7 @@ package io.zookit.storage.mapdb;
 
 import java.nio.file.Path;
 
-/** One file of the log, as readers see it. Safe for all threads. */
+/** The readers' view of one log file. Thread-safe. */
 final class LogSegment {
     private final Path path;
     private final SegmentHeader header;
@@ -11,7 +11,10 @@ final class LogSegment {
     private volatile long gapEnd;
 
     /**
-     * @param readableEnd where the durable frames end at most; zeros may stand before it in a segment that was never scanned
+     * Creates the view of a segment file.
+     *
+     * @param readableEnd an upper bound for the end of the durable frames; in a segment that was never scanned, zeros
+     *     may precede it
      */
     LogSegment(Path path, SegmentHeader header, long readableEnd) {
         this.path = path;
@@ -35,7 +38,10 @@ final class LogSegment {
         return index;
     }
 
-    /** The zxid of the record after the last gap within this segment, 0 when none is known. The log begins a segment there by itself. */
+    /**
+     * Returns the zxid of the first record after the last gap inside this segment, or 0 if no gap is known. The log
+     * normally starts a new segment at a gap.
+     */
     long gapEnd() {
         return gapEnd;
     }
@@ -44,12 +50,12 @@ final class LogSegment {
         gapEnd = zxid;
     }
 
-    /** Readers look at nothing at or after this offset. */
+    /** Returns the exclusive end offset for readers. */
     long readableEnd() {
         return readableEnd;
     }
 
-    /** Lets readers see more. Called by the log thread after a sync. */
+    /** Makes more data visible to readers. Called by the log thread after a sync. */
     void readableEnd(long offset) {
         readableEnd = offset;
     }

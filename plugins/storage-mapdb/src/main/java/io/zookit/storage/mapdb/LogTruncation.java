@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * Cuts a segment after one of its records. Changing it in place could be interrupted halfway, so the records that stay are
- * written to a new file, which then takes the name: a loss of power leaves the one or the other.
+ * Truncates a segment after one of its records. An in-place change could be interrupted halfway, so the retained
+ * records are copied to a new file that atomically replaces the old one. A power failure leaves one of the two intact.
  */
 final class LogTruncation {
     private final DiskCalls disk;
@@ -21,7 +21,7 @@ final class LogTruncation {
         this.salts = salts;
     }
 
-    /** Whether a segment has a record with exactly this zxid. Checks all frames up to it. */
+    /** Returns whether a segment contains a record with exactly this zxid. Validates all frames up to that record. */
     boolean contains(LogSegment segment, long zxid) {
         DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
         try {
@@ -40,14 +40,14 @@ final class LogTruncation {
     }
 
     /**
-     * Replaces a segment by one that ends with a record.
+     * Replaces a segment with a copy that ends at the given zxid.
      *
-     * @return the new segment; it has to be opened
+     * @return the new segment, which the caller must open
      */
     LogSegment rewrite(LogSegment segment, long lastZxid) {
         DiskVolume source = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
         try {
-            // What stays is never longer than what was there, but the frame that seals it is new.
+            // The retained frames never need more space than the original, but the sealing frame is additional.
             SpareFile spare = spares.take(segment.readableEnd() + FrameLayout.HEADER_BYTES);
             DiskVolume target = spare.volume();
             try {

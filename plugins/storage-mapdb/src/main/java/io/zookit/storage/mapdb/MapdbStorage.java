@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The storage: a log in segments, snapshots in the format of MapDB, small values. */
+/** Storage that consists of a segmented transaction log, snapshots in MapDB sorted tables, and small named values. */
 final class MapdbStorage extends StorageOnDisk {
-    /** The directory of our files below the configured ones: no other server mistakes them for its own. */
+    /** Subdirectory of the configured directories. It keeps other servers from mistaking these files for their own. */
     static final String DIRECTORY = "mapdb-1";
 
     private final DiskCalls disk;
@@ -29,10 +29,12 @@ final class MapdbStorage extends StorageOnDisk {
     private @Nullable Spares source;
 
     /**
-     * @param dataDirectory above the directory of snapshots and values
-     * @param logDirectory above the directory of the log
-     * @param seed for the salts of the log
-     * @param spares makes the source of log files for a directory; it is closed by this storage
+     * Creates the storage without opening it.
+     *
+     * @param dataDirectory the parent of the directory for snapshots and values
+     * @param logDirectory the parent of the log directory
+     * @param seed the seed for segment salts
+     * @param spares creates the source of segment files for a directory; this storage closes the source
      */
     MapdbStorage(
             DiskCalls disk,
@@ -91,7 +93,10 @@ final class MapdbStorage extends StorageOnDisk {
         return new Parts(log, snapshots, values);
     }
 
-    /** The last deletions are over before the server leaves its ensemble: some file systems force nothing else meanwhile. */
+    /**
+     * Stops preallocation early, so that its file deletions finish before the server leaves its ensemble. Some file
+     * systems block all fsyncs during a deletion.
+     */
     @Override
     public void closesSoon() {
         Spares opened = source;
@@ -101,8 +106,9 @@ final class MapdbStorage extends StorageOnDisk {
     }
 
     /**
-     * Files that are only in the wrong one of two directories mean that a second one was configured after them: without them, the storage
-     * would open without a part of its data. Where there are some in the right one too, it has gone on with those.
+     * Fails if files of one kind exist only in the wrong directory. This happens when a second directory is configured
+     * after data was written, and the storage would then open without part of its data. If the correct directory also
+     * has such files, the storage has already continued with those.
      */
     private void refuseMisplaced(String prefix, Path directory, String key, Path belongsTo) {
         List<Long> misplaced = FileNames.zxids(disk, directory, prefix);

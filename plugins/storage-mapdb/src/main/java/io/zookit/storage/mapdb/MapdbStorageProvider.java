@@ -9,7 +9,7 @@ import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 
-/** Provides the storage {@code mapdb}. */
+/** Provides the {@code mapdb} storage plugin. */
 public final class MapdbStorageProvider implements DiskStorageProvider {
     private static final Setting SEGMENT_KILOBYTES = new Setting(
             "preAllocSize",
@@ -51,7 +51,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     @Override
     public Storage create(PluginContext context) {
         Settings settings = context.settings();
-        // Without force nothing waits for the disk, and so the page cache is the faster way.
+        // Without fsync no write waits for the disk, so going through the page cache is faster.
         boolean pastTheCache = settings.flag(FORCE_SYNC.name()) && settings.flag(DIRECT_WRITES.name());
         return create(context, new RealDisk(pastTheCache));
     }

@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The first 64 bytes of a log segment. It is forced before the segment gets its name, and never changes.
+ * The first 64 bytes of a log segment. The header is synced before the segment gets its final name and never changes.
  *
- * @param salt random; part of every checksum in the segment, so that bytes of another file or of an earlier use never look valid
- * @param firstZxid the zxid of the first record, also in the file's name
- * @param previousZxid the zxid of the record before it, 0 for none
- * @param previousSegment the first zxid of the segment before this one, 0 for none: a missing file is noticed
+ * @param salt a random value included in every frame checksum, so that data from another file or from an earlier use of
+ *     this file is not accepted as valid
+ * @param firstZxid the zxid of the first record, which is also part of the file name
+ * @param previousZxid the zxid of the last record before this segment, or 0 if there is none
+ * @param previousSegment the first zxid of the previous segment, or 0 if there is none; used to detect a missing file
  */
 record SegmentHeader(long salt, long firstZxid, long previousZxid, long previousSegment) {
     static final int BYTES = 64;
@@ -23,17 +24,20 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
     private static final int VERSION = 1;
     private static final int CRC_OFFSET = BYTES - Integer.BYTES;
 
-    /** The mark at the beginning of each frame: makes the search for frames cheap and unpredictable for the client that chooses the payload. */
+    /**
+     * Returns the marker in each frame header. It makes scanning for frames cheap, and a client that controls the
+     * payload cannot predict it.
+     */
     int mark() {
         return (int) (salt ^ (salt >>> 32)) | 1;
     }
 
-    /** Writes it, and zeros to the end of its block. */
+    /** Writes the header, padded with zeros to the end of its block. */
     void write(DiskVolume volume) {
         volume.putData(0, DiskBlocks.allocate(BYTES).put(bytes()).clear());
     }
 
-    /** The bytes of the header. */
+    /** Returns the serialized header. */
     ByteBuffer bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
         bytes.putLong(MAGIC).putInt(VERSION).putInt(0);
@@ -43,10 +47,10 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
     }
 
     /**
-     * Reads and checks the header of a segment.
+     * Reads and validates the header of a segment.
      *
-     * @param nameZxid the first zxid according to the file's name
-     * @throws CorruptStorageException when it is damaged
+     * @param nameZxid the first zxid according to the file name
+     * @throws CorruptStorageException if the header is corrupt
      */
     static SegmentHeader read(DiskVolume volume, long nameZxid) {
         Path path = volume.path();

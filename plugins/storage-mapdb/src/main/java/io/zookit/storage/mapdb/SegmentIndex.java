@@ -2,16 +2,16 @@ package io.zookit.storage.mapdb;
 
 import java.util.Arrays;
 
-/** Where some of the frames of a segment are, so that a reader need not start at its beginning. Safe for all threads. */
+/** Sparse index of frame offsets, so that a reader does not have to scan a segment from the start. Thread-safe. */
 final class SegmentIndex {
-    // One entry for as much as a cursor reads at once.
+    // One entry per read window of a cursor.
     private static final long STEP_BYTES = 64 * 1024;
 
     private long[] zxids = new long[16];
     private long[] offsets = new long[16];
     private int size;
 
-    /** Tells of a frame. Most are ignored, and all that come before the last known one. */
+    /** Adds a frame to the index if it starts at least one step after the last indexed frame. */
     synchronized void note(long firstZxid, long offset) {
         long last = size == 0 ? SegmentHeader.BYTES : offsets[size - 1];
         if (offset < last + STEP_BYTES) {
@@ -26,7 +26,7 @@ final class SegmentIndex {
         size++;
     }
 
-    /** The offset of a frame at or before the one that holds the first record with a greater zxid. */
+    /** Returns the offset of a frame at or before the one that contains the first record with a greater zxid. */
     synchronized long startFor(long afterZxid) {
         int found = Arrays.binarySearch(zxids, 0, size, afterZxid);
         int floor = found >= 0 ? found : -found - 2;

@@ -4,10 +4,10 @@ import io.zookit.disk.DiskBlocks;
 import java.nio.ByteBuffer;
 
 /**
- * The end of the newest segment, where frames are added. Used by the log thread.
+ * The end of the newest segment, where frames are appended. Not thread-safe; used only by the log thread.
  *
- * <p>Blocks are written as a whole, so the last one, when it is not full, is written again with the next frame. What was synced of
- * it is the same bytes then: whichever of the two a loss of power leaves of a sector, they are there.
+ * <p>Only whole blocks are written, so a partially filled last block is rewritten with the next frame. Its synced bytes
+ * are identical in both versions, so they survive whichever version of a sector a power failure leaves.
  */
 final class SegmentTail {
     private final LogSegment segment;
@@ -19,11 +19,13 @@ final class SegmentTail {
     private long syncedOffset;
 
     /**
-     * @param volume open for writing blocks
-     * @param capacity how long the file is or may become
-     * @param isFilled whether it is full of zeros up to there
-     * @param end where the frames end; all before it is synced
-     * @param lastBlock what stands in the block of {@code end} before it
+     * Creates the tail of a segment.
+     *
+     * @param volume the file, opened for block writes
+     * @param capacity the length of the file, or the length to which it may grow
+     * @param isFilled whether the file is zero-filled up to its capacity
+     * @param end the end offset of the frames; all data before it is synced
+     * @param lastBlock the bytes that precede {@code end} in its block
      */
     SegmentTail(
             LogSegment segment, DiskVolume volume, long capacity, boolean isFilled, long end, ByteBuffer lastBlock) {
@@ -36,7 +38,7 @@ final class SegmentTail {
         this.lastBlock.put(lastBlock).flip();
     }
 
-    /** The end of a segment that was just made of a spare file. */
+    /** Returns the tail of a segment that was just created from a spare file. */
     static SegmentTail ofNew(LogSegment segment, SpareFile spare) {
         return new SegmentTail(
                 segment,
@@ -55,27 +57,27 @@ final class SegmentTail {
         return capacity - end >= paddedLength;
     }
 
-    /** Whether the file was full of zeros, as opposed to growing with each frame. */
+    /** Returns whether the file was preallocated with zeros, rather than growing with each frame. */
     boolean isFilled() {
         return isFilled;
     }
 
-    /** Whether it is time to think of the next segment. */
+    /** Returns whether the segment is more than half full, the point at which the next one is prepared. */
     boolean isHalfFull() {
         return end > capacity / 2;
     }
 
-    /** Whether the end was written since it was forced. */
+    /** Returns whether frames were written since the last fsync. */
     boolean isUnsynced() {
         return syncedOffset < end;
     }
 
-    /** Where the frames end. */
+    /** Returns the end offset of the frames. */
     long end() {
         return end;
     }
 
-    /** Writes a frame at the end; does not force. */
+    /** Appends a frame without syncing. */
     void write(FrameBuilder frame, long previousZxid) {
         int length = frame.paddedLength();
         if (!frame.isEmpty()) {
@@ -95,17 +97,20 @@ final class SegmentTail {
         syncedOffset = end;
     }
 
-    /** Has the next frame say that all before it is synced: true once this file, forced as a whole, gets its name. */
+    /**
+     * Makes the next frame declare all preceding data as synced. This is valid for a file that is synced completely
+     * before it gets its final name.
+     */
     void claimSynced() {
         syncedOffset = end;
     }
 
-    /** Shows readers all that was written. */
+    /** Makes all written frames visible to readers. */
     void publish() {
         segment.readableEnd(end);
     }
 
-    /** Gives unused room back to the system. That may get lost: zeros at the end mean the same. */
+    /** Truncates the unused space. This need not be durable, because trailing zeros also mark the end. */
     void releaseRoom() {
         if (end < capacity) {
             volume.truncate(end);

@@ -17,17 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log: segments of frames, one frame and one force for each sync.
+ * The transaction log: a sequence of segments that contain frames. Each sync writes one frame and calls fsync once.
  *
- * <p>Durability rules. A frame is acknowledged after the force that follows its write. A segment gets its name after its header
- * was forced, and the directory is forced before its first frame; it is begun only after the segment before it was forced. A
- * failed write or force is final: what the disk holds is unknown then, so every later call is refused.
+ * <p>Durability rules:
  *
- * <p>Fields without a note belong to the log thread, which must not be interrupted.
+ * <ul>
+ *   <li>A frame is acknowledged only after the fsync that follows its write.
+ *   <li>A segment is created only after the previous segment is synced. It gets its final name after its header is
+ *       synced, and the directory is synced before its first frame is written.
+ *   <li>A failed write or fsync is fatal. The contents of the disk are then unknown, so every later append, sync or
+ *       truncation fails.
+ * </ul>
+ *
+ * <p>Unless noted otherwise, fields are used only by the log thread, which must not be interrupted.
  */
 final class SegmentedLog implements TransactionLog, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentedLog.class);
-    // A batch that grows beyond this is synced early, which bounds the buffer.
+    // A batch that grows beyond this size is synced early, which bounds the buffer.
     private static final int FRAME_BYTES_MAX = 16 << 20;
 
     private final DiskCalls disk;
@@ -42,32 +48,34 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private final FrameBuilder frame = new FrameBuilder();
     private final LogPace pace = new LogPace();
 
-    /** Oldest first, never changed in place; replaced under {@link #listLock}, read by all threads. */
+    /** Immutable list, oldest first. Replaced under {@link #listLock} and read by any thread. */
     private volatile List<LogSegment> segments;
 
     private final Object listLock = new Object();
-    /** Held while files at the old or the new end are deleted, so that deletions do not mix. */
+    /** Serializes purges and truncations, which delete files at opposite ends of the log. */
     private final Object deleteLock = new Object();
 
-    /** Written by the log thread, read by all. */
+    /** Written by the log thread and read by any thread. */
     private volatile long lastZxid;
 
     private @Nullable SegmentTail tail;
-    // The zxid that the next frame follows. Differs from lastZxid only when the log was emptied by a cut.
+    // The zxid that precedes the next frame. Differs from lastZxid only after a truncation has emptied the log.
     private long chainZxid;
     private boolean rollWanted;
-    // The next record does not directly follow: it begins a segment, whose header shows the gap.
+    // Set if the next record follows a gap. It then starts a new segment, whose header records the gap.
     private boolean gapAhead;
-    // Whether something has changed since the log was opened, so that its end is to be sealed when it is closed.
+    // Set if the log has changed since it was opened and must therefore be sealed on close.
     private boolean needsSeal;
     private @Nullable StorageException failure;
 
     /**
-     * @param spares closed by this log
-     * @param salts random numbers
-     * @param found what recovery has found
-     * @param snapshotGap the gap in it that no number shows
-     * @param place told when there is a log, and when there is none any more
+     * Creates the log from the result of recovery.
+     *
+     * @param spares the source of segment files; closed by this log
+     * @param salts the source of random segment salts
+     * @param found the result of recovery
+     * @param snapshotGap tracks the gap that cannot be detected from zxids
+     * @param place the log directory marker, updated when the log becomes non-empty or empty
      */
     SegmentedLog(
             DiskCalls disk,
@@ -115,8 +123,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public long unbrokenFrom() {
-        // Where the record after the gap is not there, an older gap may have been noted before it: the last record is
-        // history for certain.
+        // If the record after the snapshot gap was never logged, its entry may have overwritten that of an older gap.
+        // Only the last record is then known to be contiguous history.
         return Math.max(afterShownGap(), Math.min(snapshotGap.end(), lastZxid));
     }
 
@@ -247,7 +255,10 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         }
     }
 
-    /** Has a file prepared in time; from one that grows the log moves on to it early. */
+    /**
+     * Requests preallocation of the next segment in time. If the current segment was not preallocated, also requests an
+     * early roll.
+     */
     private void lookAhead() {
         SegmentTail current = tail;
         if (current == null || !pace.isCalm(clock.monotonicNanos(), current.isHalfFull())) {
@@ -261,9 +272,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void roll() {
-        // A wish: the next frame that finds a file prepared begins it, and no write waits for that. A log in a hurry
-        // has none
-        // prepared; its files are full within seconds anyway.
+        // Only a hint: the first frame that finds a preallocated file starts a new segment, so no write waits for the
+        // roll. A fast-growing log preallocates nothing, but its segments fill up within seconds anyway.
         rollWanted = tail != null;
         lookAhead();
     }
@@ -273,7 +283,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         return new SegmentedLogReader(disk, () -> segments, this::forget, afterZxid);
     }
 
-    /** Lets go of a segment whose file is gone, and of those before it: another process has purged the log. */
+    /** Drops a segment whose file no longer exists, and all older ones, after another process has purged the log. */
     private void forget(LogSegment gone) {
         synchronized (listLock) {
             segments = segments.stream()
@@ -290,7 +300,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                 try {
                     recovery.removeSegment(oldest.path());
                 } catch (StorageException e) {
-                    // The next purge begins with it again: one that left it out would leave a hole in the log.
+                    // Keep the segment so that the next purge retries it. Skipping it would leave a gap in the log.
                     putBack(oldest);
                     throw e;
                 }
@@ -336,7 +346,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         }
     }
 
-    /** How many segments stay, as a whole or in part. Changes nothing. */
+    /** Returns the number of segments that a truncation retains, fully or in part. Modifies nothing. */
     private int keptSegments(List<LogSegment> all, long zxid, LogTruncation truncation) {
         boolean empties = zxid == 0 || (!all.isEmpty() && all.get(0).header().previousZxid() == zxid);
         int kept = 0;
@@ -411,8 +421,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     }
 
     /**
-     * Closes the files. After an orderly stop an empty frame seals the log: it witnesses that all before it was synced, so that
-     * later damage to the last frame is not taken for a torn write.
+     * Closes the files. On a clean shutdown an empty frame seals the log. It proves that all preceding data was synced,
+     * so later corruption of the last frame is not mistaken for a torn write.
      */
     @Override
     public void close() {

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log while it is written. It opens each segment for itself, so that neither a purge nor the log thread can pull a
- * file away from under it, and an interrupt of its thread closes no file of the log.
+ * Reads the log concurrently with writes. The reader opens its own handle for each segment, so neither a purge nor the
+ * log thread can close a file that it is reading, and interrupting its thread does not close a file of the log.
  */
 final class SegmentedLogReader implements LogReader {
     private final DiskCalls disk;
@@ -24,13 +24,15 @@ final class SegmentedLogReader implements LogReader {
     private @Nullable LogSegment segment;
     private @Nullable DiskVolume volume;
     private @Nullable FrameCursor cursor;
-    // The zxid the next frame has to follow; not known after a start in the middle of a segment.
+    // The zxid that must precede the next frame. Unknown when reading starts in the middle of a segment.
     private long lastZxid;
     private boolean lastZxidKnown;
 
     /**
-     * @param log the segments at this moment, oldest first
-     * @param whenGone told of a segment whose file does not exist any more
+     * Creates a reader for the records after the given zxid.
+     *
+     * @param log supplies the current segments, oldest first
+     * @param whenGone called with a segment whose file no longer exists
      */
     SegmentedLogReader(DiskCalls disk, Supplier<List<LogSegment>> log, Consumer<LogSegment> whenGone, long afterZxid) {
         this.disk = disk;
@@ -91,10 +93,10 @@ final class SegmentedLogReader implements LogReader {
         return frames;
     }
 
-    /** The cursor at the next frame, or {@code null} when there is none yet. */
+    /** Returns the cursor positioned at the next frame, or {@code null} if there is none yet. */
     private @Nullable FrameCursor nextFrame(FrameCursor frames) {
         LogSegment current = java.util.Objects.requireNonNull(segment);
-        // In this order: a successor appears after its predecessor has got its last frame.
+        // The order matters: a successor becomes visible only after the last frame of its predecessor.
         LogSegment successor = successorOf(current);
         long limit = current.readableEnd();
         switch (frames.next(limit)) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.mapdb.Serializer;
 import org.mapdb.SortedTableMap;
 
-/** Reads one snapshot, checking every block before its content is believed. One thread. */
+/** Reads one snapshot and validates each block before using its contents. Not thread-safe. */
 final class SnapshotFileReader {
     private final DiskVolume volume;
     private final long zxid;
@@ -32,9 +32,9 @@ final class SnapshotFileReader {
     }
 
     /**
-     * Reads all of it.
+     * Reads the whole snapshot into the sink.
      *
-     * @throws CorruptStorageException when something is not as it was written
+     * @throws CorruptStorageException if the snapshot is corrupt
      */
     void read() {
         Iterator<byte[]> blocks = openTable();
@@ -80,8 +80,8 @@ final class SnapshotFileReader {
     }
 
     /**
-     * The exception for whatever MapDB stumbled over: it was reading bytes that are not what it wrote, unless the disk itself
-     * has failed. MapDB is written in Kotlin and throws checked exceptions without saying so.
+     * Translates a failure inside MapDB. Unless the cause is an I/O error, MapDB has read corrupt data. MapDB is
+     * written in Kotlin and throws checked exceptions without declaring them.
      */
     private StorageException unreadable(Throwable cause) {
         if (cause instanceof StorageException known && known.getCause() instanceof IOException) {
@@ -90,7 +90,7 @@ final class SnapshotFileReader {
         return damaged("the table cannot be read: " + cause, cause);
     }
 
-    /** Checks and passes on a block; answers the footer when it is that. */
+    /** Validates and processes a block. Returns the footer if the block is the footer, otherwise null. */
     private @Nullable Footer take(byte[] block) {
         ByteBuffer bytes = ByteBuffer.wrap(block);
         int blockCrc = bytes.getInt();

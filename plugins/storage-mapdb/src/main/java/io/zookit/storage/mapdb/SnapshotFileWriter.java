@@ -22,9 +22,12 @@ import org.mapdb.DBException;
 import org.mapdb.Serializer;
 import org.mapdb.SortedTableMap;
 
-/** Writes a snapshot under an unfinished name; at the end it is forced, renamed, and the directory forced. One thread. */
+/**
+ * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory. Not
+ * thread-safe.
+ */
 final class SnapshotFileWriter implements SnapshotWriter {
-    /** So much is written between two forces: a force of the log that happens meanwhile does not have the whole file to wait for. */
+    /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 1L << 20;
 
     private final DiskCalls disk;
@@ -49,8 +52,10 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private boolean isClosed;
 
     /**
-     * @param target the name of the complete file
-     * @param closed run once, when the writer is closed
+     * Creates the temporary file and writes the header.
+     *
+     * @param target the final path of the snapshot
+     * @param closed runs once when the writer is closed
      */
     SnapshotFileWriter(DiskCalls disk, Path target, long zxid, Runnable closed) {
         this.disk = disk;
@@ -98,7 +103,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     }
 
     private int listNumber(List<Acl> acl) {
-        // Most znodes have the very list of the one before; its hash need not be computed.
+        // Most znodes share the ACL instance of the previous znode, which avoids computing its hash.
         if (acl == lastList) {
             return lastListNumber;
         }
@@ -137,7 +142,10 @@ final class SnapshotFileWriter implements SnapshotWriter {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Where to write a record of a known size: into the block, or beside it when it is too large for any. */
+    /**
+     * Returns the buffer for a record of the given size: the current block, or a separate buffer if the record does not
+     * fit in any block.
+     */
     private ByteBuffer record(int bytes) {
         if (bytes > SnapshotLayout.PAYLOAD_BYTES_MAX) {
             endRecords();
@@ -201,7 +209,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);
         endBlock(SnapshotLayout.FOOTER);
         try {
-            // Writes what is left, the table's header, and forces.
+            // Writes the remaining data and the table header, then syncs.
             table.create();
         } catch (DBException | AssertionError e) {
             throw new StorageException("cannot complete " + volume.path() + ": " + e, e);

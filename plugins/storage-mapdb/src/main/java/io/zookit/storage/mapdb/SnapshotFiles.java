@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 
-/** Each snapshot in a file of its own. A file that has its final name was complete when it got it. */
+/** Stores each snapshot in its own file. A file gets its final name only when it is complete. */
 final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;

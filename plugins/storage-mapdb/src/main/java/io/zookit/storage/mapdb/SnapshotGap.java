@@ -7,8 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The gap that no number shows: the log ends with one epoch and goes on with a later one, and in between stands a snapshot that came from a
- * leader. The record after the newest such gap is a small value beside the log. Written by the log thread, read by all.
+ * Tracks a log gap that cannot be detected from zxids: the log continues in a later epoch, and a snapshot received from
+ * a leader covers the transactions in between. The zxid of the first record after the newest such gap is kept in the
+ * value store. Written by the log thread and read by any thread.
  */
 final class SnapshotGap {
     static final String NAME = "logGapEnd";
@@ -20,7 +21,9 @@ final class SnapshotGap {
     private volatile long end;
 
     /**
-     * @throws io.zookit.spi.storage.CorruptStorageException when the value is damaged
+     * Loads the stored end of the gap.
+     *
+     * @throws io.zookit.spi.storage.CorruptStorageException if the stored value is corrupt
      */
     SnapshotGap(SnapshotStore snapshots, ValueStore values) {
         this.snapshots = snapshots;
@@ -29,12 +32,12 @@ final class SnapshotGap {
         end = stored == null ? 0 : Long.parseUnsignedLong(new String(stored, StandardCharsets.US_ASCII), HEX);
     }
 
-    /** The zxid of the record after it, 0 for none. */
+    /** Returns the zxid of the first record after the gap, or 0 if there is no gap. */
     long end() {
         return end;
     }
 
-    /** Looks whether there is one before the next record, and makes that durable. */
+    /** Returns whether such a gap precedes the next record and, if so, records it durably. */
     boolean isBefore(long zxid, long previous) {
         if (Zxid.epoch(zxid) == Zxid.epoch(previous)) {
             return false;
@@ -47,7 +50,10 @@ final class SnapshotGap {
         return isGap;
     }
 
-    /** The log was cut after a record. What was noted before the newest gap is not known any more, so history begins with that record. */
+    /**
+     * Updates the gap after a truncation. If the newest gap was truncated away, older gaps are no longer known, so
+     * contiguous history starts at the last retained record.
+     */
     void truncated(long zxid) {
         if (end > zxid) {
             save(zxid);

@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a snapshot: a MapDB sorted table from 0, 1, 2, ... to blocks. The table has no checksums, each block has one. All
- * numbers are big-endian; a text is its length in bytes (int) and its UTF-8.
+ * On-disk format of a snapshot: a MapDB sorted table that maps the keys 0, 1, 2, ... to blocks. The table has no
+ * checksums, so each block has its own. All integers are big-endian. A text is an int length in bytes followed by
+ * UTF-8.
  *
  * <pre>
  *   block      int crc (CRC32C of the snapshot's zxid and everything after this field)
@@ -13,16 +14,17 @@ import java.util.zip.CRC32C;
  *              byte kind, then by kind:
  *   HEADER     int version, long zxid
  *   RECORDS    whole records
- *   PART       a piece of a record too large for one block; more follow
- *   LAST_PART  its last piece
- *   FOOTER     long sessions, long nodes, int blocks before this one, int CRC32C of their crc fields, byte hasDigest, long digest
+ *   PART       a fragment of a record that is too large for one block; more fragments follow
+ *   LAST_PART  the last fragment
+ *   FOOTER     long sessions, long nodes, int number of preceding blocks, int CRC32C of their crc fields,
+ *              byte hasDigest, long digest
  *
  *   record     byte type, then by type:
  *   SESSION    long id, int timeoutMillis
- *   ACL        int count, each: int permissions, text scheme, text id. The lists are numbered from 0 as they come,
- *              each before the first node that has it
- *   NODE       text path, int list, long czxid, mzxid, ctime, mtime, int version, cversion, aversion,
- *              long ephemeralOwner, pzxid, int data length (-1 for none), data
+ *   ACL        int count, each: int permissions, text scheme, text id. ACLs are numbered from 0 in order of
+ *              appearance, and each precedes the first node that uses it
+ *   NODE       text path, int ACL number, long czxid, mzxid, ctime, mtime, int version, cversion, aversion,
+ *              long ephemeralOwner, pzxid, int data length (-1 for null), data
  * </pre>
  */
 final class SnapshotLayout {
@@ -38,7 +40,7 @@ final class SnapshotLayout {
     static final byte ACL = 2;
     static final byte NODE = 3;
 
-    /** Blocks in a node of the table, and bytes in one of its pages: two full nodes fill a page (MapDB 3.1.0 needs node &lt; page). */
+    /** Blocks per table node. Two full nodes fill a page; MapDB 3.1.0 requires a node to be smaller than a page. */
     static final int BLOCKS_IN_NODE = 4;
 
     static final int PAGE_BYTES = 256 * 1024;
@@ -46,17 +48,20 @@ final class SnapshotLayout {
     static final int BLOCK_HEADER_BYTES = 9;
     static final int PAYLOAD_BYTES_MAX = BLOCK_BYTES_MAX - BLOCK_HEADER_BYTES;
 
-    /** The fixed part of a NODE record after its path. */
+    /** Size of the fixed-length fields that follow the path in a NODE record. */
     static final int NODE_FIXED_BYTES = 4 * Integer.BYTES + 6 * Long.BYTES + Integer.BYTES;
 
-    /** Where the table says how many pages follow the first, and how large a page is (MapDB 3.1.0). */
+    /** Offsets in the MapDB 3.1.0 table header of the number of pages after the first and of the page size. */
     static final long TABLE_PAGE_COUNT_OFFSET = 24;
 
     static final long TABLE_PAGE_BYTES_OFFSET = 32;
 
     private SnapshotLayout() {}
 
-    /** The checksum of a block: a block of another snapshot, or of another place, is not valid. */
+    /**
+     * Computes the checksum of a block. It covers the zxid and the sequence number, so a block from another snapshot or
+     * position is invalid.
+     */
     static int crc(CRC32C crc, long zxid, byte[] block, int length) {
         crc.reset();
         crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, zxid));

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the records of a snapshot and passes them on. */
+/** Decodes the records of a snapshot and passes them to a sink. */
 final class SnapshotRecords {
     private static final int ACL_ENTRY_BYTES_MIN = 3 * Integer.BYTES;
 
@@ -24,7 +24,9 @@ final class SnapshotRecords {
     private long nodes;
 
     /**
-     * @param damaged makes the exception for a record that cannot be read
+     * Creates a decoder.
+     *
+     * @param damaged creates the exception for a corrupt record
      */
     SnapshotRecords(SnapshotSink sink, Function<String, CorruptStorageException> damaged) {
         this.sink = sink;
@@ -39,7 +41,7 @@ final class SnapshotRecords {
         return nodes;
     }
 
-    /** Takes whole records, whose bytes have been checked. */
+    /** Decodes complete records whose checksum has already been verified. */
     void take(ByteBuffer bytes) {
         while (bytes.hasRemaining()) {
             byte type = bytes.get();
@@ -79,7 +81,7 @@ final class SnapshotRecords {
             for (int i = 0; i < count; i++) {
                 list.add(new Acl(bytes.getInt(), new Id(text(bytes), text(bytes))));
             }
-            // Most znodes have the open list, and the tree knows that object without a look into it.
+            // Most znodes have the open ACL, and the tree recognizes the shared instance by identity.
             return list.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(list);
         } catch (BufferUnderflowException e) {
             throw tooShort();

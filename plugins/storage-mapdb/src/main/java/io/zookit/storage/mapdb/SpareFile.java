@@ -11,25 +11,25 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that will be a segment: full of zeros, or empty.
+ * A file that will become a segment, either zero-filled or empty.
  *
- * <p>Overwriting zeros that were forced changes neither the length of the file nor its place on the disk, so a force writes the data
- * only, and a lone write is on the disk in two thirds of the time. For a group of writes that makes no difference, and then the zeros
- * would only be written twice.
+ * <p>Overwriting synced zeros changes neither the length of the file nor its block allocation, so an fsync writes only
+ * data, and a single write takes two thirds of the time. Batched writes do not benefit; for them, zero-filling would
+ * only write each block twice.
  *
  * @param volume the file, open for writing
- * @param bytes its length, or what it may grow to
- * @param isFilled whether it is full of zeros
+ * @param bytes the length of the file, or the length to which it may grow
+ * @param isFilled whether the file is zero-filled
  */
 record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
-    /** The name of one that waits for the next start. */
+    /** Name of a spare file that is kept for the next startup. */
     static final String KEPT = "spare";
 
     /**
-     * Makes an empty one.
+     * Creates an empty file.
      *
-     * @param bytes what it may grow to
-     * @throws StorageException when there is no room for that much, or the file cannot be made
+     * @param bytes the length to which the file may grow
+     * @throws StorageException if there is not enough free space or the file cannot be created
      */
     static SpareFile empty(DiskCalls disk, Path directory, String name, long bytes) {
         long room = DiskBlocks.roundUp(bytes);
@@ -39,10 +39,10 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
     }
 
     /**
-     * Makes one and fills it with zeros, so that a full disk is noticed before a transaction depends on it.
+     * Creates a file and fills it with zeros, so that a full disk is detected before a transaction depends on the file.
      *
-     * @param stop asked now and then; true ends the work early
-     * @throws StorageException when there is no room for it, or writing fails; no file is left then
+     * @param stop polled between steps; true stops the filling early
+     * @throws StorageException if there is not enough free space or a write fails; the file is then deleted
      */
     static SpareFile filled(DiskCalls disk, Path directory, String name, long bytes, BooleanSupplier stop) {
         SpareFile spare = empty(disk, directory, name, bytes);
@@ -74,7 +74,7 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
         }
     }
 
-    /** Closes and deletes it. */
+    /** Closes and deletes the file. */
     void discard(DiskCalls disk) {
         volume.close();
         try {
@@ -85,8 +85,8 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
     }
 
     /**
-     * Closes it and leaves it for the next start, unless it is not full: to delete a large file takes some file systems long, and to fill another one
-     * keeps the disk busy.
+     * Closes the file and keeps it for the next startup, or deletes it if it is not completely filled. Deleting a large
+     * file is slow on some file systems, and filling a new one keeps the disk busy.
      */
     void keep(DiskCalls disk) {
         if (!isFilled || volume.length() < bytes) {
@@ -102,11 +102,11 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
     }
 
     /**
-     * The one that an earlier run has left. A crash from here on leaves it as an unfinished file, which is deleted at the next start: it may have
-     * been written to by then.
+     * Opens the spare file of a previous run. The file first gets a temporary name, so after a crash the next startup
+     * deletes it, because it may no longer contain only zeros.
      *
-     * @return {@code null} when there is none of this length
-     * @throws StorageException when it cannot be opened or deleted
+     * @return the file, or {@code null} if there is none of this length
+     * @throws StorageException if the file cannot be opened or deleted
      */
     static @Nullable SpareFile kept(DiskCalls disk, Path directory, String name, long bytes) {
         Path path = UnfinishedFiles.of(directory.resolve(name));

@@ -2,23 +2,23 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.spi.storage.StorageException;
 
-/** Where the log gets files for its segments. Called by one thread, which never waits here for a file to be filled. */
+/** Source of files for new log segments. Called by a single thread, which never waits for a file to be filled. */
 interface Spares extends AutoCloseable {
-    /** Wishes for a file to be filled with zeros ahead of its use. Does not wait and does not fail. */
+    /** Requests that a file be zero-filled in advance. Never blocks or throws. */
     void request();
 
-    /** Whether {@link #take} would give a file of the usual size that is filled. */
+    /** Returns whether a zero-filled file of the default size is available to {@link #take}. */
     boolean isReady();
 
     /**
-     * Gives a filled file of the usual size when there is one, otherwise an empty file.
+     * Returns a zero-filled file of the default size if one is available and large enough, otherwise an empty file.
      *
-     * @param bytes the least room
-     * @throws StorageException when it could not be made
+     * @param bytes the minimum capacity
+     * @throws StorageException if the file cannot be created
      */
     SpareFile take(long bytes);
 
-    /** Ends the work and deletes what was not taken. */
+    /** Stops preallocation. An unused file is either deleted or kept for the next startup. */
     @Override
     void close();
 }

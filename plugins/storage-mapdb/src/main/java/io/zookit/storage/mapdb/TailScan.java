@@ -4,20 +4,21 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What stands after the last valid frame of a segment. A frame that was being written when the power failed can have reached
- * the disk in any part: its beginning may be zero and its end there.
+ * Result of scanning the data after the last valid frame of a segment. Any part of a frame may have reached the disk
+ * before a power failure; for example, its start may be zero while its end is present.
  *
- * @param nonZeroEnd the end of the last byte that is not zero; where the scan began if all are
- * @param witnessOffset a valid frame that says bytes beyond the beginning of the scan were synced; -1 for none
+ * @param nonZeroEnd the offset after the last non-zero byte, or the start of the scan if all bytes are zero
+ * @param witnessOffset the offset of a valid frame which proves that data beyond the start of the scan was synced, or
+ *     -1 if there is none
  */
 record TailScan(long nonZeroEnd, long witnessOffset) {
     private static final int CHUNK_BYTES = 256 * 1024;
     private static final int STEP_BYTES = 8;
 
     /**
-     * Looks at everything from an offset to the end of the file.
+     * Scans from an offset to the end of the file.
      *
-     * @param start where a frame would begin
+     * @param start the offset at which the next frame would start
      */
     static TailScan of(DiskVolume volume, SegmentHeader header, long start) {
         long limit = volume.length();
@@ -25,7 +26,7 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
         byte[] zeros = new byte[chunk.length];
         long nonZeroEnd = start;
         long witness = -1;
-        // Chunks overlap by a frame header, so that each place is seen with its header whole.
+        // Chunks overlap by one frame header, so that every possible header lies completely within a chunk.
         for (long offset = start; offset < limit; offset += CHUNK_BYTES - FrameLayout.HEADER_BYTES) {
             int count = (int) Math.min(CHUNK_BYTES, limit - offset);
             volume.getData(offset, chunk, 0, count);
@@ -58,7 +59,7 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
         return -1;
     }
 
-    /** Whether something was written here that is not a frame. */
+    /** Returns whether non-zero data follows the last valid frame. */
     boolean isTorn(long start) {
         return nonZeroEnd > start;
     }

@@ -4,16 +4,16 @@ import io.zookit.disk.DiskBlocks;
 import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 
-/** Writes zeros. */
+/** Fills file ranges with zeros. */
 final class Zeros {
-    // Big enough that system calls do not count.
+    // Large enough to make the system call overhead negligible.
     private static final int CHUNK_BYTES = 256 * 1024;
-    // Forced in steps, so that a log force that happens meanwhile does not have the whole file to wait for.
+    // Sync in steps, so that a concurrent fsync of the log does not wait for the whole file.
     private static final long FORCE_BYTES = 1L << 20;
 
     private Zeros() {}
 
-    /** Fills {@code [start, end)}; does not force. */
+    /** Fills {@code [start, end)} without syncing. */
     static void write(DiskVolume volume, long start, long end) {
         write(volume, start, end, chunk(end - start));
     }
@@ -30,9 +30,9 @@ final class Zeros {
     }
 
     /**
-     * Fills a new file from its beginning and makes it durable.
+     * Fills a new file from offset 0 and syncs it.
      *
-     * @param stop asked now and then; true ends the work early
+     * @param stop polled between steps; true stops the filling early
      */
     static void prefill(DiskVolume volume, long bytes, BooleanSupplier stop) {
         ByteBuffer zeros = chunk(bytes);

@@ -1,5 +1,6 @@
 /**
- * Storage in files, on MapDB volumes and sorted tables; framing, checksums and recovery are ours.
+ * File storage based on MapDB volumes and sorted tables. This package implements its own framing, checksums and
+ * recovery.
  *
  * <pre>
  *   MapdbStorage ── SegmentedLog ── LogRecovery, SegmentTail, Spares     log.&lt;zxid&gt;
