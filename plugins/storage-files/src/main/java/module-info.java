@@ -1,4 +1,4 @@
-/** Keeps a server's memory in the file formats of Apache ZooKeeper. */
+/** Storage plugin that uses the file formats of Apache ZooKeeper. */
 module io.zookit.storage.files {
     requires io.zookit.disk;
     requires io.zookit.snapshot;

@@ -6,9 +6,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** A file from its beginning to its end, for packers that want streams. Closing a stream leaves the file open. */
+/** Adapts a file to sequential streams, as compression requires. Closing a stream leaves the file open. */
 final class DiskStreams {
-    /** So much is written between two forces: a force of the log that happens meanwhile does not have the whole file to wait for. */
+    /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 4L << 20;
 
     private DiskStreams() {}
@@ -32,13 +32,13 @@ final class DiskStreams {
 
             @Override
             public int available() throws IOException {
-                // Packed files in several pieces are only read on when there seems to be more.
+                // The gzip decoder continues with the next member of a multi-member file only if bytes are available.
                 return (int) Math.min(Integer.MAX_VALUE, file.length() - offset);
             }
         };
     }
 
-    /** Forces the file now and then, but not at its end. */
+    /** Returns a stream that syncs the file periodically. The caller must do the final sync. */
     static OutputStream output(DiskFile file) {
         return new OutputStream() {
             private long offset;

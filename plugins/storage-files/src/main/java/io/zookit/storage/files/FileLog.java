@@ -19,11 +19,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log in files. What is appended waits in memory; a sync is one write and one force. A file is begun by the first entries
- * after a start, after {@link #roll} and after a cut, and nothing is ever added to an older one.
+ * The transaction log in Apache ZooKeeper's file format. Appended records are buffered in memory, and each sync writes
+ * them together and calls fsync once. The first write after startup, {@link #roll} or a truncation starts a new file;
+ * older files are never appended to.
  *
- * <p>The order that keeps it whole through a loss of power: a file is complete and forced before it gets its name; the file before
- * it is ended and forced before that; files are deleted one by one, each deletion made durable before the next.
+ * <p>These rules keep the log consistent across a power failure:
+ *
+ * <ul>
+ *   <li>A file gets its final name only after its header and first entries are synced.
+ *   <li>The previous file is finished and synced before that.
+ *   <li>Files are deleted one at a time, and each deletion is durable before the next starts.
+ * </ul>
  */
 final class FileLog implements TransactionLog, AutoCloseable {
     private static final int PENDING_BYTES = 1 << 16;
@@ -39,7 +45,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private final LogPlace place;
     private final MissingRecords missing;
     private final LogFiles files;
-    /** Held while files at the old or the new end are deleted, so that deletions do not mix. No write waits for it. */
+    /** Serializes purges and truncations, which delete files at opposite ends of the log. Writes never take it. */
     private final Object deleteLock = new Object();
 
     private volatile long lastZxid;
@@ -50,14 +56,17 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private long lastAppended;
     private boolean rollBeforePending;
     private boolean rollAfterPending;
-    // What the next file begins with may not directly follow the last record.
+    // Set if the first record of the next file might not directly follow the last record.
     private boolean gapPossible;
     private boolean failed;
 
     /**
-     * @param beforeFirstEntry run before the log gets its first file
-     * @param snapshots when the log ends before the newest one, the next transaction does not follow the last one of the log
-     * @param place told when there is a log, and when there is none any more
+     * Creates the log from the result of recovery.
+     *
+     * @param beforeFirstEntry runs before the first log file is created
+     * @param snapshots used to detect a gap: if the log ends before the newest snapshot, the next transaction does not
+     *     follow the last logged one
+     * @param place the log directory marker, updated when the log becomes non-empty or empty
      */
     FileLog(
             DiskCalls disk,
@@ -119,7 +128,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         Check.state(zxid > lastAppended, "zxids only grow: " + Zxid.text(zxid) + " after " + Zxid.text(lastAppended));
         Check.state(LogFormat.zxidOf(record) == zxid, "the record of " + Zxid.text(zxid) + " has another zxid");
         if (lastAppended != 0 && (!Zxid.follows(zxid, lastAppended) || isAfterSnapshot(zxid))) {
-            // A gap stands between two files, where it is looked for.
+            // Start a new file at a gap, because gap detection checks file boundaries.
             sync();
             roll();
             gapPossible = true;
@@ -136,7 +145,10 @@ final class FileLog implements TransactionLog, AutoCloseable {
         lastAppended = zxid;
     }
 
-    /** Whether a snapshot that came from a leader stands between the last epoch and the next one, of which the numbers say nothing. */
+    /**
+     * Returns whether a snapshot received from a leader lies between the last logged epoch and the epoch of this zxid.
+     * The zxids alone do not reveal such a gap.
+     */
     private boolean isAfterSnapshot(long zxid) {
         if (Zxid.epoch(zxid) == Zxid.epoch(lastAppended)) {
             return false;
@@ -261,7 +273,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         deleteFrom(all, index + 1);
         LogFile last = all.get(index);
         try (DiskFile file = disk.open(last.path(), DiskCalls.Access.WRITE)) {
-            // Apache's file stays one of Apache's.
+            // Do not write a synced offset into a file that Apache ZooKeeper created.
             LogRecovery.cut(file, end, LogEnd.syncedOffset(file) != 0);
         }
         last.endsAt(end);
@@ -269,21 +281,21 @@ final class FileLog implements TransactionLog, AutoCloseable {
         lastZxid = zxid;
     }
 
-    /** Where the entry of a zxid ends in a file, -1 when it is not there. */
+    /** Returns the end offset of the entry with the given zxid, or -1 if the file has no such entry. */
     private long endOf(LogFile log, long zxid) throws IOException {
         long end = -1;
         try (DiskFile file = disk.open(log.path(), DiskCalls.Access.READ)) {
             LogCursor cursor = new LogCursor(file, log, zxid - 1);
             long limit = log.endIsKnown() ? log.end() : file.length();
             while (cursor.next(limit) == LogCursor.Step.ENTRY && cursor.zxid() <= zxid) {
-                // A foreign log may hold a transaction twice in a row: both stay.
+                // A log written by Apache ZooKeeper may contain a transaction twice in a row. Keep both.
                 end = cursor.zxid() == zxid ? cursor.offset() : end;
             }
         }
         return end;
     }
 
-    /** Newest first: what an interruption leaves is a log without a hole. */
+    /** Deletes the newest file first, so that a crash in between leaves no gap in the log. */
     private void deleteFrom(List<LogFile> all, int first) {
         for (int i = all.size() - 1; i >= first; i--) {
             PurgedFiles.delete(disk, all.get(i).path());
@@ -308,7 +320,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
                 try {
                     PurgedFiles.delete(disk, oldest.path());
                 } catch (StorageException e) {
-                    // The next purge begins with it again: one that left it out would leave a hole in the log.
+                    // Keep the file so that the next purge retries it. Skipping it would leave a gap in the log.
                     files.putBack(oldest);
                     throw e;
                 }

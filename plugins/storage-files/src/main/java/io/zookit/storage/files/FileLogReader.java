@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the log while it is written. Opens each file for itself, so that a purge cannot pull one away from under it. */
+/**
+ * Reads the log concurrently with writes. The reader opens its own handle for each file, so a purge does not affect the
+ * file that it is reading.
+ */
 final class FileLogReader implements LogReader {
     private final DiskCalls disk;
     private final Supplier<List<LogFile>> log;
@@ -29,9 +32,11 @@ final class FileLogReader implements LogReader {
     private @Nullable LogCursor cursor;
 
     /**
-     * @param log the files at this moment, oldest first
-     * @param whenGone told of a file that does not exist any more
-     * @param missing asked about each step to the next file
+     * Creates a reader for the records after the given zxid.
+     *
+     * @param log supplies the current files, oldest first
+     * @param whenGone called with a file that no longer exists
+     * @param missing checks each file boundary for lost transactions
      */
     FileLogReader(
             DiskCalls disk,
@@ -54,7 +59,7 @@ final class FileLogReader implements LogReader {
             LogCursor.Step step = entries.next(limit);
             LogFile successor = null;
             if (step != LogCursor.Step.ENTRY) {
-                // In this order: a successor appears after its predecessor has got its last entry.
+                // The order matters: a successor becomes visible only after the last entry of its predecessor.
                 successor = successorOf(Objects.requireNonNull(current));
                 limit = limit();
                 step = entries.next(limit);
@@ -62,7 +67,7 @@ final class FileLogReader implements LogReader {
             if (step != LogCursor.Step.ENTRY) {
                 entries = end(entries, step, limit, successor);
             } else if (entries.zxid() > lastZxid) {
-                // A foreign log may hold a transaction twice in a row.
+                // The condition skips duplicates: Apache ZooKeeper may log a transaction twice in a row.
                 lastZxid = entries.zxid();
                 if (lastZxid > afterZxid) {
                     return true;
@@ -75,7 +80,7 @@ final class FileLogReader implements LogReader {
     private @Nullable LogCursor openFirst() {
         LogFile first = null;
         for (LogFile candidate : log.get()) {
-            // One that begins with the next zxid has all that is wanted.
+            // If a file starts with the very next zxid, no earlier file is needed.
             if (first == null || candidate.firstZxid() - 1 <= afterZxid) {
                 first = candidate;
             }
@@ -105,16 +110,16 @@ final class FileLogReader implements LogReader {
         }
     }
 
-    /** How far entries can stand. Nothing is added to a file whose end is not known. */
+    /** Returns the exclusive end offset for reads. A file whose end is unknown is never appended to. */
     private long limit() {
         LogFile read = Objects.requireNonNull(current);
         return read.endIsKnown() ? read.end() : length;
     }
 
     /**
-     * No entry follows in this file: goes on with the next one, or ends with {@code null}.
+     * Handles the end of a file. Returns a cursor for the next file, or {@code null} at the end of the log.
      *
-     * @param limit how far was looked: meanwhile there may be more
+     * @param limit the limit of the last read; the file may have grown since
      */
     private @Nullable LogCursor end(LogCursor entries, LogCursor.Step step, long limit, @Nullable LogFile successor) {
         LogFile ending = Objects.requireNonNull(current);

@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The names of files: a word, a dot, a zxid in hexadecimal without leading zeros, and for some snapshots how they are packed. A name with
- * any other ending is no file of a storage: a killed server leaves {@code snapshot.5.tmp}, and people and their tools {@code log.1.bak}.
+ * Builds and parses file names. A name consists of a prefix, a dot, a zxid in hexadecimal without leading zeros and,
+ * for compressed snapshots, a suffix. Files with any other suffix are ignored, such as a {@code snapshot.5.tmp} left by
+ * a killed server or a {@code log.1.bak} made by an operator.
  */
 final class FileNames {
     static final String LOG = "log";
@@ -22,11 +23,11 @@ final class FileNames {
     private static final Pattern FORM = Pattern.compile("([a-z]+)\\.([0-9a-fA-F]{1,16})(\\.gz|\\.snappy)?");
 
     /**
-     * A file with a zxid in its name.
+     * A file name that contains a zxid.
      *
-     * @param name the whole name
-     * @param zxid the zxid
-     * @param packing what follows the zxid, such as {@code .gz}; empty for nothing
+     * @param name the complete name
+     * @param zxid the zxid in the name
+     * @param packing the compression suffix, such as {@code .gz}; empty if there is none
      */
     record Numbered(String name, long zxid, String packing) {}
 
@@ -37,9 +38,9 @@ final class FileNames {
     }
 
     /**
-     * The files whose name begins with a word, by zxid and then by packing, ascending.
+     * Returns the files with the given prefix in ascending order of zxid, then of compression suffix.
      *
-     * @throws StorageException when the directory cannot be read
+     * @throws StorageException if the directory cannot be read
      */
     static List<Numbered> list(DiskCalls disk, Path directory, String word) {
         List<Numbered> files = new ArrayList<>();

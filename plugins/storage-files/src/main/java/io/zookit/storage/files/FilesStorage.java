@@ -13,12 +13,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The storage: log, snapshots and values as Apache has them. */
+/** Storage that keeps the log, snapshots and epochs in Apache ZooKeeper's file formats. */
 final class FilesStorage extends StorageOnDisk {
-    /** Below the configured directories; Apache's name for it. */
+    /** Subdirectory of the configured directories, as in Apache ZooKeeper. */
     static final String DIRECTORY = "version-2";
 
-    /** Written as Apache has them: the text and nothing else. */
+    /** Values that are stored as plain text without a header, as in Apache ZooKeeper. */
     private static final Set<String> EPOCHS = Set.of("acceptedEpoch", "currentEpoch");
 
     private final DiskCalls disk;
@@ -27,9 +27,11 @@ final class FilesStorage extends StorageOnDisk {
     private final ServerClock clock;
 
     /**
-     * @param dataDirectory above the directory of snapshots and values
-     * @param logDirectory above the directory of the log
-     * @param packing of new snapshots: empty or {@link SnapshotFiles#GZIP}
+     * Creates the storage without opening it.
+     *
+     * @param dataDirectory the parent of the directory for snapshots and values
+     * @param logDirectory the parent of the log directory
+     * @param packing the compression suffix for new snapshots: empty or {@link SnapshotFiles#GZIP}
      */
     FilesStorage(
             DiskCalls disk,
@@ -79,7 +81,10 @@ final class FilesStorage extends StorageOnDisk {
         return new Parts(log, snapshots, values);
     }
 
-    /** Files in the wrong one of two directories mean that one of them was configured later: part of the data would be missed. */
+    /**
+     * Fails if files are in the wrong directory. This happens when a second directory is configured after data was
+     * written, and the storage would then open without part of its data.
+     */
     private void refuseStrays(Path directory, String word, String key, Path belongsTo) {
         List<FileNames.Numbered> strays = FileNames.list(disk, directory, word);
         if (!strays.isEmpty()) {

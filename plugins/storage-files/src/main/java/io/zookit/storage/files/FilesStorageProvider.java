@@ -9,7 +9,7 @@ import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 
-/** Provides the storage {@code files}. */
+/** Provides the {@code files} storage plugin. */
 public final class FilesStorageProvider implements DiskStorageProvider {
     private static final Setting GROWTH_KILOBYTES = new Setting(
             "preAllocSize",

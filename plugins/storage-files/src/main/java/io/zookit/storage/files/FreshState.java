@@ -8,13 +8,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The state before the first transaction, which is the same everywhere. Apache's server believes no log that has no snapshot to
- * begin with; so the first file of a log is preceded by this one.
+ * The initial state before the first transaction, which is identical on all servers. Apache ZooKeeper rejects a log
+ * without a snapshot, so this state is written as a snapshot before the first log file.
  */
 final class FreshState {
     private FreshState() {}
 
-    /** Writes it, unless there is a snapshot already. */
+    /** Writes the initial snapshot unless a snapshot already exists. */
     static void writeInto(SnapshotFiles snapshots) {
         if (snapshots.zxids().isEmpty()) {
             snapshots.writeFresh(FreshState::content);

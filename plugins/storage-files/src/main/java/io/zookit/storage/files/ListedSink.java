@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hands a snapshot on and notes its access lists. One thread. */
+/** Forwards a snapshot to another sink and records its ACLs. Not thread-safe. */
 final class ListedSink implements SnapshotSink {
     private final SnapshotSink sink;
     private final SnapshotLists lists = new SnapshotLists(List.of());

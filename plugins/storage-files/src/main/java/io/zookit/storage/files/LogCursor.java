@@ -7,15 +7,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Steps through the entries of one log file, believing nothing that its checksum does not confirm. One thread. */
+/** Iterates over the entries of one log file and verifies the checksum of each. Not thread-safe. */
 final class LogCursor {
-    /** What a step has found. */
+    /** Result of advancing the cursor. */
     enum Step {
-        /** A sound entry. */
+        /** A valid entry. */
         ENTRY,
-        /** Nothing but, perhaps, zeros: an entry may begin here one day. */
+        /** The limit or zero padding; an entry may be appended here later. */
         END,
-        /** Bytes that are no sound entry. */
+        /** Bytes that are not a valid entry. */
         BAD
     }
 
@@ -31,12 +31,15 @@ final class LogCursor {
     private ByteBuffer record = ByteBuffer.allocate(0);
     private String problem = "";
 
-    /** Stands before the first entry. */
+    /** Creates a cursor positioned before the first entry. */
     LogCursor(DiskFile file, LogFile log) {
         this(file, log, Long.MIN_VALUE);
     }
 
-    /** Stands before the first entry with a greater zxid: near it when its place is known, and at the first entry otherwise. */
+    /**
+     * Creates a cursor positioned before the first entry with a greater zxid: at the nearest indexed position, or at
+     * the start of the file if there is none.
+     */
     LogCursor(DiskFile file, LogFile log, long afterZxid) {
         this.file = file;
         this.path = log.path();
@@ -47,9 +50,9 @@ final class LogCursor {
     }
 
     /**
-     * Steps to the next entry.
+     * Advances to the next entry.
      *
-     * @param limit the file is looked at up to here
+     * @param limit the exclusive end offset for reads
      */
     Step next(long limit) {
         long left = limit - offset;
@@ -102,7 +105,7 @@ final class LogCursor {
         return Step.BAD;
     }
 
-    /** The bytes from the offset on; at least {@code count} of them are there, for the length of the file was checked. */
+    /** Returns the bytes from the current offset. The caller has checked that the file has {@code count} of them. */
     private ByteBuffer bytes(int count, long limit) {
         long from = offset - windowOffset;
         if (from < 0 || from + count > window.limit()) {
@@ -113,7 +116,7 @@ final class LogCursor {
     }
 
     private void fill(int count, long limit) {
-        // A new one each time it has to grow or a record of it may still be in use.
+        // Always allocate a new buffer, because the caller may still hold a record from the old one.
         window = ByteBuffer.allocate(Math.max(count, (int) Math.min(WINDOW_BYTES, limit - offset)));
         windowOffset = offset;
         try {
@@ -121,26 +124,26 @@ final class LogCursor {
         } catch (IOException e) {
             throw DiskFailure.of("read", path, e);
         }
-        // A file that was cut meanwhile reads as zeros, which end it.
+        // If the file was truncated concurrently, the rest of the window stays zero, which marks the end.
         window.clear();
     }
 
-    /** The zxid of the current entry, or of the one before the place where the walk begins. */
+    /** Returns the zxid of the current entry or, initially, of the entry before the start position. */
     long zxid() {
         return zxid;
     }
 
-    /** The transaction of the current entry. */
+    /** Returns the transaction of the current entry. */
     ByteBuffer record() {
         return record.duplicate();
     }
 
-    /** Where the next entry begins. */
+    /** Returns the offset of the next entry. */
     long offset() {
         return offset;
     }
 
-    /** What is wrong, after {@link Step#BAD}. */
+    /** Returns the reason for the last {@link Step#BAD}. */
     String problem() {
         return problem;
     }

@@ -10,25 +10,25 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Judges the place where a log file has no further sound entry: is it the end, the torn end of a write that was never acknowledged,
- * or damage?
+ * Classifies the point after the last valid entry of a log file as a clean end, a torn write that was never
+ * acknowledged, or corruption.
  *
- * <p>It is damage when the file says that it was synced further (see {@link LogFormat}), unless the file stops right there, which
- * only a cut on purpose leaves behind. A file that says nothing, as Apache writes it, is damaged when a sound entry
- * follows. Everything else was torn.
+ * <p>The file is corrupt if its synced offset (see {@link LogFormat}) lies beyond that point, unless the file ends
+ * exactly there, which only a deliberate truncation produces. A file without a synced offset, as Apache ZooKeeper
+ * writes it, is corrupt if a valid entry follows. Any other trailing data is a torn write.
  *
- * @param firstStray where bytes stand that belong to no entry, -1 for nowhere
+ * @param firstStray the offset of the first non-zero byte after the last valid entry, or -1 if there is none
  */
 record LogEnd(long firstStray) {
     private static final int CHUNK_BYTES = 1 << 18;
     private static final byte[] ZEROS = new byte[CHUNK_BYTES];
 
     /**
-     * Looks at the end of a file.
+     * Inspects the end of a file.
      *
-     * @param cursor stands at the end
-     * @param problem what the cursor stumbled over
-     * @throws CorruptStorageException when it is damage
+     * @param cursor a cursor positioned after the last valid entry
+     * @param problem the reason why the cursor stopped
+     * @throws CorruptStorageException if the file is corrupt
      */
     static LogEnd of(DiskFile file, Path path, LogCursor cursor, String problem) {
         long end = cursor.offset();
@@ -51,19 +51,19 @@ record LogEnd(long firstStray) {
         return firstStray >= 0;
     }
 
-    /** What the header says about how far the file was synced; 0 for nothing. */
+    /** Returns the synced offset from the file header, or 0 if the header has none. */
     static long syncedOffset(DiskFile file) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(LogFormat.HEADER_BYTES);
         return file.read(header, 0) < LogFormat.HEADER_BYTES ? 0 : header.getLong(LogFormat.SYNCED_OFFSET_AT);
     }
 
-    /** The exception for bytes that are not what was written. */
+    /** Creates the exception for a corrupt log file. */
     static CorruptStorageException damaged(Path path, long offset, String problem) {
         return new CorruptStorageException(
                 path + " is damaged at offset " + offset + ": " + problem + "; " + Remedies.LOG);
     }
 
-    /** Looks for anything, and for a sound entry, behind the end. */
+    /** Scans the data after the last valid entry for non-zero bytes and for further valid entries. */
     private static final class Search {
         private final DiskFile file;
         private final Path path;
@@ -102,8 +102,8 @@ record LogEnd(long firstStray) {
         }
 
         /**
-         * How many bytes from here on begin no entry, because its length would be 0. Most of what is looked at was never used, so that this
-         * is most of the file.
+         * Returns how many bytes can be skipped because an entry that started there would have length 0. Most of the
+         * scanned range is unused preallocated space, so this skips most of the file.
          */
         private int room(int i, int count) {
             if (i + Long.BYTES > count || chunk.getLong(i) != 0) {

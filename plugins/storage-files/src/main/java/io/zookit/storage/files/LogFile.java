@@ -2,7 +2,7 @@ package io.zookit.storage.files;
 
 import java.nio.file.Path;
 
-/** One file of the log, as readers see it. */
+/** The readers' view of one log file. */
 final class LogFile {
     private static final long NOT_KNOWN = -1;
 
@@ -17,12 +17,12 @@ final class LogFile {
         this.end = end;
     }
 
-    /** A file that was not read to its end yet; nothing is added to it any more. */
+    /** Returns a file that has not been scanned to its end. It is never appended to. */
     static LogFile unread(Path path, long firstZxid) {
         return new LogFile(path, firstZxid, NOT_KNOWN);
     }
 
-    /** A file whose entries end at an offset; more may be added. */
+    /** Returns a file whose entries end at the given offset. More entries may be appended. */
     static LogFile ending(Path path, long firstZxid, long end) {
         return new LogFile(path, firstZxid, end);
     }
@@ -31,7 +31,7 @@ final class LogFile {
         return path;
     }
 
-    /** The zxid in its name, which is that of its first entry. */
+    /** Returns the zxid in the file name, which is the zxid of the first entry. */
     long firstZxid() {
         return firstZxid;
     }
@@ -40,24 +40,24 @@ final class LogFile {
         return end != NOT_KNOWN;
     }
 
-    /** The offset behind the last durable entry. */
+    /** Returns the offset after the last durable entry. */
     long end() {
         return end;
     }
 
-    /** More entries are durable, the last one with a zxid and ending at an offset. */
+    /** Makes newly durable entries visible, given the zxid and the end offset of the last one. */
     void added(long lastZxid, long offset) {
         end = offset;
         index.note(lastZxid, offset);
     }
 
-    /** The entries end at an offset, and nothing is added any more. */
+    /** Sets the final end offset. No more entries are appended. */
     void endsAt(long offset) {
         end = offset;
         index.end(offset);
     }
 
-    /** Where some of its entries are. */
+    /** Returns the sparse index of entry offsets. */
     LogIndex index() {
         return index;
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the log that there are, oldest first. Safe for all threads; nothing here waits for the disk. */
+/** The current list of log files, oldest first. Thread-safe; no method performs I/O. */
 final class LogFiles {
     private volatile List<LogFile> all;
 
@@ -12,7 +12,7 @@ final class LogFiles {
         all = List.copyOf(found);
     }
 
-    /** Never changed in place. */
+    /** Returns an immutable snapshot of the list. */
     List<LogFile> all() {
         return all;
     }
@@ -23,21 +23,21 @@ final class LogFiles {
         all = List.copyOf(more);
     }
 
-    /** Lets go of a file that is gone, and of those before it: another process has purged the log. */
+    /** Drops a file that no longer exists, and all older ones, after another process has purged the log. */
     synchronized void forget(LogFile gone) {
         all = all.stream().filter(file -> file.firstZxid() > gone.firstZxid()).toList();
     }
 
-    /** Lets go of a file at the new end, which was deleted. */
+    /** Drops the newest file after it has been deleted. */
     synchronized void remove(LogFile newest) {
         all = all.stream().filter(file -> file != newest).toList();
     }
 
     /**
-     * Lets go of the oldest file, so that no reader begins with it while it is deleted.
+     * Removes the oldest file from the list, so that no reader starts with it while it is being deleted.
      *
-     * @param zxid the file after it begins with this zxid or before it
-     * @return {@code null} when there is no such file
+     * @param zxid the file is removed only if its successor starts at or before this zxid
+     * @return the removed file, or {@code null} if none qualifies
      */
     synchronized @Nullable LogFile takeOldestBefore(long zxid) {
         List<LogFile> before = all;
@@ -48,7 +48,7 @@ final class LogFiles {
         return before.get(0);
     }
 
-    /** The oldest file could not be deleted. */
+    /** Restores the oldest file after its deletion has failed. */
     synchronized void putBack(LogFile oldest) {
         List<LogFile> more = new ArrayList<>(all);
         more.add(0, oldest);

@@ -5,12 +5,13 @@ import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
 /**
- * The layout of a log file, which is Apache's: a header, entries, then zeros. An entry is a checksum of the transaction (Adler-32,
- * as eight bytes), its length in four bytes, the transaction, and a closing byte.
+ * On-disk format of a log file, as defined by Apache ZooKeeper: a header, entries, then zeros. An entry consists of the
+ * Adler-32 checksum of the transaction (eight bytes), its length (four bytes), the transaction and an end marker byte.
  *
- * <p>The last eight bytes of the header, where Apache writes an identification that it never looks at and that is always 0, hold
- * the <em>synced offset</em>: so far the file was on the disk when this number was written. It rides on the next force, costs none
- * of its own, and tells a torn end of the file from damage. 0 means that this is not known.
+ * <p>The last eight bytes of the header are the database ID, which Apache ZooKeeper always sets to 0 and ignores. This
+ * storage uses them for the <em>synced offset</em>: the offset up to which the file was durable when the field was
+ * written, or 0 if unknown. The field distinguishes a torn write from corruption. It becomes durable with the next
+ * fsync and needs no additional one.
  */
 final class LogFormat {
     static final int HEADER_BYTES = 16;
@@ -18,7 +19,7 @@ final class LogFormat {
     static final int ENTRY_HEADER_BYTES = Long.BYTES + Integer.BYTES;
     static final byte ENTRY_END = 0x42;
 
-    /** Session id, cxid, zxid, time and type: no transaction is shorter. */
+    /** Size of the transaction header: session ID, cxid, zxid, time and type. */
     static final int RECORD_BYTES_MIN = 32;
 
     private static final int MAGIC = 0x5A4B4C47;
@@ -43,7 +44,7 @@ final class LogFormat {
         return ENTRY_HEADER_BYTES + recordBytes + 1;
     }
 
-    /** The zxid a record says it has. */
+    /** Returns the zxid in the header of a record. */
     static long zxidOf(byte[] record) {
         Check.state(record.length >= RECORD_BYTES_MIN, "a logged transaction begins with its header of 32 bytes");
         return ByteBuffer.wrap(record).getLong(ZXID_AT);

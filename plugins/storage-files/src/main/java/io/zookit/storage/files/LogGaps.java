@@ -9,12 +9,15 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
- * Finds the newest gap of the log. Apache's server leaves one when it takes a snapshot from its leader: it keeps its older files, and may
- * even go on in the same one. A gap within an epoch shows in the zxids. One at the end of an epoch does not, so only where this storage has
- * written both sides is the step to a later epoch known to leave nothing out: in a file of its own, or by {@link LogLinks}.
+ * Finds the newest gap in the log. Apache ZooKeeper leaves a gap when it receives a snapshot from its leader: it keeps
+ * its older files and may even continue in the same file.
+ *
+ * <p>A gap within an epoch is visible in the zxids, but a gap at the end of an epoch is not. An epoch change is
+ * therefore treated as contiguous only if this storage wrote both sides, either within one file or as recorded in
+ * {@link LogLinks}.
  */
 final class LogGaps {
-    /** No older file is read once so much was: a server that lacks more is served better by a snapshot. */
+    /** No older file is scanned after this many bytes. A server that is further behind should get a snapshot. */
     private static final long LOOK_BACK_BYTES = 256L << 20;
 
     private final DiskCalls disk;
@@ -26,19 +29,20 @@ final class LogGaps {
     }
 
     /**
-     * What one file holds.
+     * Summary of one file.
      *
-     * @param first the zxid of its first record, 0 when it has none
-     * @param last the zxid of its last record
-     * @param unbrokenFrom the zxid of the record after its last gap; {@code first} when it has none
-     * @param bytes how much was read
+     * @param first the zxid of the first record, or 0 if the file is empty
+     * @param last the zxid of the last record
+     * @param unbrokenFrom the zxid of the first record after the last gap, or {@code first} if there is no gap
+     * @param bytes the number of bytes read
      */
     private record Span(long first, long last, long unbrokenFrom, long bytes) {}
 
     /**
-     * The zxid of the record after the newest gap, as {@link io.zookit.spi.storage.TransactionLog#unbrokenFrom} says.
+     * Returns the zxid of the first record after the newest gap, as specified by
+     * {@link io.zookit.spi.storage.TransactionLog#unbrokenFrom}.
      *
-     * @param files oldest first
+     * @param files the log files, oldest first
      */
     long unbrokenFrom(List<LogFile> files) {
         long from = 0;

@@ -3,13 +3,13 @@ package io.zookit.storage.files;
 import java.util.Arrays;
 
 /**
- * Where some of the entries of a log file end, so that a reader need not start at its beginning. In memory only: filled by what is appended
- * and by each walk through the file. Safe for all threads.
+ * Sparse in-memory index of entry offsets, so that a reader does not have to scan a log file from the start. It is
+ * filled by appends and by every scan of the file. Thread-safe.
  */
 final class LogIndex {
-    /** As far apart are the places at least. */
+    /** Minimum distance between two indexed positions. */
     private static final long STEP_BYTES = 1 << 20;
-    /** Behind so many steps they are further apart, by a part of the offset: the index of the largest file stays small. */
+    /** After this many steps the distance grows with the offset, which keeps the index of a huge file small. */
     private static final int EVEN_STEPS = 1 << 12;
 
     private static final Place BEGINNING = new Place(Long.MIN_VALUE, LogFormat.HEADER_BYTES);
@@ -20,14 +20,14 @@ final class LogIndex {
     private long end = Long.MAX_VALUE;
 
     /**
-     * A place between two entries.
+     * A position between two entries.
      *
-     * @param zxid that of the entry before it; no earlier entry has a greater one
-     * @param offset where the next entry begins
+     * @param zxid the zxid of the preceding entry; no earlier entry has a greater one
+     * @param offset the offset of the next entry
      */
     record Place(long zxid, long offset) {}
 
-    /** Tells of a sound and durable entry. Most are ignored, and all that come before the last known place. */
+    /** Indexes a valid, durable entry if it ends at least one step after the last indexed position. */
     synchronized void note(long zxid, long endOffset) {
         long last = size == 0 ? LogFormat.HEADER_BYTES : offsets[size - 1];
         if (endOffset < last + Math.max(STEP_BYTES, last / EVEN_STEPS) || endOffset > end) {
@@ -42,14 +42,17 @@ final class LogIndex {
         size++;
     }
 
-    /** The last known place that has every entry with a greater zxid behind it. */
+    /** Returns the last indexed position that precedes every entry with a greater zxid. */
     synchronized Place placeFor(long afterZxid) {
         int found = Arrays.binarySearch(zxids, 0, size, afterZxid);
         int floor = found >= 0 ? found : -found - 2;
         return floor < 0 ? BEGINNING : new Place(zxids[floor], offsets[floor]);
     }
 
-    /** The file ends at an offset, for good. A reader that still holds what stood behind it may tell of that later. */
+    /**
+     * Sets the final end of the file and drops positions beyond it. Such positions are also ignored later, because a
+     * reader may still report entries that it buffered before a truncation.
+     */
     synchronized void end(long offset) {
         end = offset;
         while (size > 0 && offsets[size - 1] > offset) {

@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which record the first one of a log file follows, where an epoch ends between two files. The format of the files has no place for it,
- * and the numbers do not say it: the earlier epoch may have had more. So it is a small value beside them. Written by the log thread, read by
- * all.
+ * Records which zxid directly precedes the first record of a log file when the epoch changes between two files. The log
+ * format has no field for this, and the zxids do not show whether the earlier epoch had more transactions, so the links
+ * are kept in the value store. Written by the log thread and read by any thread.
  */
 final class LogLinks {
     static final String NAME = "logLinks";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogLinks.class);
-    /** Each takes at most 36 bytes of the 64 KiB of a value. The oldest are forgotten. */
+    /** A link takes at most 36 bytes, and a value is limited to 64 KiB. The oldest links are dropped. */
     private static final int LINKS_MAX = 1_000;
 
     private static final int HEX = 16;
@@ -44,7 +44,7 @@ final class LogLinks {
         }
     }
 
-    /** Makes durable that a record directly follows another one. */
+    /** Durably records that one record directly follows another. */
     void add(long next, long previous) {
         List<String> more = new ArrayList<>(links);
         more.add(text(next, previous));
@@ -57,7 +57,7 @@ final class LogLinks {
         return links.contains(text(next, previous));
     }
 
-    /** The zxid of the record that another one directly follows, 0 when that was not noted. */
+    /** Returns the zxid that directly precedes the given one, or 0 if no link is recorded. */
     long previousOf(long next) {
         String start = Long.toHexString(next) + " ";
         List<String> all = links;

@@ -1,10 +1,10 @@
 package io.zookit.storage.files;
 
 /**
- * How the log is written.
+ * Settings of the transaction log.
  *
- * @param growthBytes by how much a log file grows ahead of its entries
- * @param force whether a sync forces the file to the disk
- * @param syncWarningMillis a sync that takes longer is logged
+ * @param growthBytes the increment by which a log file is extended ahead of its entries
+ * @param force whether a sync flushes the file to the disk
+ * @param syncWarningMillis the sync duration above which a warning is logged
  */
 record LogOptions(long growthBytes, boolean force, long syncWarningMillis) {}

@@ -12,16 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the end of the log after a stop of any kind: reads the newest file to its end and cuts what was torn ({@link LogEnd}).
- * Older files are checked when they are read. Nothing is ever added to a file that was found, so Apache's files stay as they are
- * unless they have a torn end.
+ * Finds the end of the log after a clean shutdown or a crash. Recovery scans the newest file and truncates a torn write
+ * (see {@link LogEnd}); older files are validated when they are read. Existing files are never appended to, so files
+ * written by Apache ZooKeeper stay unchanged unless they end with a torn write.
  */
 final class LogRecovery {
     /**
-     * What was found.
+     * Result of recovery.
      *
-     * @param files all files that hold entries, oldest first
-     * @param lastZxid the zxid of the last entry, 0 when there is none
+     * @param files all files that contain entries, oldest first
+     * @param lastZxid the zxid of the last entry, or 0 if there is none
      */
     record Found(List<LogFile> files, long lastZxid) {}
 
@@ -30,7 +30,9 @@ final class LogRecovery {
     private final List<String> repairs;
 
     /**
-     * @param repairs gets a line for each thing that is repaired
+     * Creates the recovery for a log directory.
+     *
+     * @param repairs receives one message per repair
      */
     LogRecovery(DiskCalls disk, Path directory, List<String> repairs) {
         this.disk = disk;
@@ -39,9 +41,9 @@ final class LogRecovery {
     }
 
     /**
-     * Reads the newest file and the beginnings of the others.
+     * Scans the newest file and reads the headers of the others.
      *
-     * @throws CorruptStorageException when something that may have been acknowledged is damaged
+     * @throws CorruptStorageException if data that may have been acknowledged is corrupt
      */
     Found recover() {
         List<LogFile> files = new ArrayList<>();
@@ -80,10 +82,10 @@ final class LogRecovery {
     }
 
     /**
-     * Whether there is a header. A crash of Apache's server right after it made a file leaves one without, also as an older file when the
-     * next transaction was that of a later epoch.
+     * Returns whether the file has a header. Apache ZooKeeper leaves a file without one if it crashes right after
+     * creating it. Such a file need not be the newest, because the next transaction may belong to a later epoch.
      *
-     * @throws CorruptStorageException when something else stands there
+     * @throws CorruptStorageException if the file contains other data instead
      */
     private static boolean hasHeader(DiskFile file, LogFile log) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(LogFormat.HEADER_BYTES);
@@ -121,7 +123,8 @@ final class LogRecovery {
         String problem = step == LogCursor.Step.BAD ? cursor.problem() : "no entry begins here";
         LogEnd end = LogEnd.of(file, path, cursor, problem);
         boolean isOurs = LogEnd.syncedOffset(file) != 0;
-        // What survived in the system's memory only counts as durable from here on. Then the header may say so.
+        // Data that survived only in the page cache is treated as durable from now on, so sync it before the header
+        // records it as synced.
         file.force();
         if (end.isTorn() || (isOurs && length != cursor.offset())) {
             cut(file, cursor.offset(), isOurs);
@@ -133,8 +136,8 @@ final class LogRecovery {
     }
 
     /**
-     * Ends a file at an offset. First the header says that it was synced no further, and only then the rest goes: in between, the
-     * file would look damaged.
+     * Truncates a file. The synced offset in the header is updated first; in the opposite order, a crash between the
+     * two steps could leave a file that appears corrupt.
      */
     static void cut(DiskFile file, long end, boolean sayItIsSynced) throws IOException {
         if (sayItIsSynced) {

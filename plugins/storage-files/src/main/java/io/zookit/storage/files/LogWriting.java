@@ -11,10 +11,10 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log file that is being written. One thread. */
+/** Writer of the active log file. Not thread-safe. */
 final class LogWriting implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LogWriting.class);
-    /** As Apache does: a file grows again before less than this is left. */
+    /** The file is extended before less than this much space is left, as in Apache ZooKeeper. */
     private static final int ROOM_BYTES_MIN = 4096;
 
     private final DiskFile file;
@@ -32,10 +32,11 @@ final class LogWriting implements AutoCloseable {
     }
 
     /**
-     * Makes a file with its first entries. It gets its name when it is on the disk with them, so there is never one without. This is forced
-     * whatever the options say: a loss of power may then cost the end of the newest file, and no more.
+     * Creates a file with its first entries. The file gets its final name only after these entries are synced, so a
+     * named file is never empty. This sync ignores the options, so that a power failure can lose at most the end of the
+     * newest file.
      *
-     * @param entries from position to limit
+     * @param entries the serialized entries, from position to limit
      */
     static LogWriting create(
             DiskCalls disk, Path path, long firstZxid, ByteBuffer entries, LogOptions options, ServerClock clock)
@@ -57,19 +58,19 @@ final class LogWriting implements AutoCloseable {
         }
     }
 
-    /** The file as readers see it. */
+    /** Returns the readers' view of the file. */
     LogFile entry() {
         return entry;
     }
 
     /**
-     * Adds entries and makes them durable, or hands them to the system when nothing is to be forced.
+     * Appends entries and syncs them, or only passes them to the operating system if fsync is disabled.
      *
-     * @param lastZxid that of the last one
+     * @param lastZxid the zxid of the last entry
      */
     void add(ByteBuffer entries, long lastZxid) throws IOException {
         if (options.force()) {
-            // Says that all before was synced; durable together with what comes now.
+            // Record that all earlier data is synced. The field becomes durable together with the new entries.
             file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
         }
         write(entries);
@@ -100,7 +101,7 @@ final class LogWriting implements AutoCloseable {
         }
     }
 
-    /** Ends the file behind its last entry, so that from now on all of it counts as synced. */
+    /** Truncates the file after its last entry and marks all of it as synced. */
     void finish() throws IOException {
         LogRecovery.cut(file, end, true);
     }

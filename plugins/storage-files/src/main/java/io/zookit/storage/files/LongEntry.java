@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
 /**
- * Looks whether a long entry is sound before room is made for all of it: the length in a damaged header can be anything up to the rest of the
- * file.
+ * Validates a large entry before a buffer is allocated for it, because a corrupt length field can cover the whole rest
+ * of the file.
  */
 final class LongEntry {
     private static final int PIECE_BYTES = 1 << 16;
@@ -15,17 +15,17 @@ final class LongEntry {
     private LongEntry() {}
 
     /**
-     * Reads the entry piece by piece.
+     * Returns whether an entry is valid, reading it in chunks.
      *
-     * @param offset where its header begins
-     * @param recordBytes the length in the header; so much is there
-     * @param checksum the one in the header
+     * @param offset the offset of the entry header
+     * @param recordBytes the length from the header; the file must contain that many bytes
+     * @param checksum the checksum from the header
      */
     static boolean isSound(DiskFile file, long offset, int recordBytes, long checksum) throws IOException {
         ByteBuffer piece = ByteBuffer.allocate(Math.min(PIECE_BYTES, recordBytes));
         long start = offset + LogFormat.ENTRY_HEADER_BYTES;
         long end = start + recordBytes;
-        // First, since it is wrong behind nearly every wrong length.
+        // Check the end marker first: it is cheap and detects almost every wrong length.
         if (file.read(piece.limit(1), end) < 1 || piece.get(0) != LogFormat.ENTRY_END) {
             return false;
         }

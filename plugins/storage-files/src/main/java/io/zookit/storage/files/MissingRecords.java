@@ -5,8 +5,8 @@ import io.zookit.spi.storage.SnapshotStore;
 import java.util.List;
 
 /**
- * Tells whether the log lacks something between two of its files. Gaps that a snapshot covers are harmless: Apache's server leaves one when it
- * takes a snapshot from its leader.
+ * Detects lost transactions between two log files. A gap that a snapshot covers is harmless; Apache ZooKeeper leaves
+ * one when it receives a snapshot from its leader.
  */
 final class MissingRecords {
     private final LogLinks links;
@@ -18,11 +18,11 @@ final class MissingRecords {
     }
 
     /**
-     * Whether there was something that no snapshot holds.
+     * Returns whether transactions that no snapshot covers are missing between two files.
      *
-     * @param last up to there nothing is missing
+     * @param last the zxid up to which nothing is missing
      * @param next the first zxid of the later file
-     * @param isTorn whether the earlier file ends with bytes that are no sound entry
+     * @param isTorn whether the earlier file ends with bytes that are not a valid entry
      */
     boolean areBetween(long last, long next, boolean isTorn) {
         return isGap(last, next, isTorn) && isGap(Math.max(last, newestSnapshot()), next, isTorn);

@@ -27,9 +27,11 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot under an unfinished name; at the end it is forced, renamed, and the directory forced. It begins with the access lists
- * that are expected. Only when a znode has another one ({@link SnapshotLists}), the znodes are copied at the end, behind all the lists: the
- * consensus may have to wait for that. One thread.
+ * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory.
+ *
+ * <p>The file starts with the expected ACLs (see {@link SnapshotLists}). If a znode has any other ACL, completion
+ * copies all znodes into a second file that starts with the complete ACL table. The consensus may have to wait for this
+ * copy. Not thread-safe.
  */
 final class SnapshotFileWriter implements SnapshotWriter {
     private static final int COPY_BYTES = 1 << 16;
@@ -46,7 +48,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final SnapshotEncoder content;
     private final List<Session> sessions = new ArrayList<>();
     private final SnapshotLists lists;
-    /** Files to be deleted when this is closed. */
+    /** Temporary files to delete on close. */
     private final List<Path> unfinished = new ArrayList<>();
 
     private boolean hasHead;
@@ -54,10 +56,12 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private boolean isClosed;
 
     /**
-     * @param target the complete file; packed when its name ends so
-     * @param expected the access lists that the znodes probably have
-     * @param written gets those that they have, when the snapshot is complete
-     * @param closed run once, when the writer is closed
+     * Creates the temporary file.
+     *
+     * @param target the final path of the snapshot; its suffix selects the compression
+     * @param expected the ACLs that the znodes are expected to have
+     * @param written receives the actual ACLs when the snapshot is complete
+     * @param closed runs once when the writer is closed
      */
     SnapshotFileWriter(
             DiskCalls disk,
@@ -95,7 +99,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
 
     private OutputStream output(DiskFile file) throws IOException {
         OutputStream plain = DiskStreams.output(file);
-        // Buffered, so that what a packer writes at once, its header, is no call to the disk yet.
+        // Buffered, so that the gzip header, which the constructor writes, does not cause disk I/O yet.
         return isPacked() ? new GZIPOutputStream(new BufferedOutputStream(plain, COPY_BYTES), COPY_BYTES) : plain;
     }
 
@@ -180,7 +184,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         }
     }
 
-    /** How many bytes stand before the znodes in the first file. */
+    /** Returns the number of bytes that precede the znodes in the first file. */
     private int firstHeadBytes() throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         SnapshotEncoder again = new SnapshotEncoder(head);
@@ -204,7 +208,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
             if (ended) {
                 throw new StorageException("cannot clear away " + unfinished, e);
             }
-            // The failure that is being handled says more; opening the storage clears the files away.
+            // Do not mask the original failure. The files are deleted when the storage is next opened.
         } finally {
             closed.run();
         }

@@ -27,11 +27,11 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Each snapshot in a file of its own, plain or packed. One of ours was complete when it got its name; one of Apache's need not be,
- * and is found damaged when it is read.
+ * Stores each snapshot in its own file, optionally compressed. This storage gives a file its final name only when it is
+ * complete. A file written by Apache ZooKeeper may be incomplete and is then reported as corrupt when it is read.
  */
 final class SnapshotFiles extends SnapshotsOnDisk {
-    /** How the names of files end that are packed by gzip. */
+    /** File name suffix of gzip-compressed snapshots. */
     static final String GZIP = ".gz";
 
     private static final int UNPACK_BYTES = 1 << 16;
@@ -39,11 +39,13 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;
     private final String packing;
-    /** The access lists of the last snapshot that was written, or of the first that was read: the next one probably has the same. */
+    /** The ACLs of the last snapshot written or the first one read. The next snapshot probably has the same ones. */
     private volatile List<List<Acl>> lists = List.of();
 
     /**
-     * @param packing how new files are packed: empty or {@link #GZIP}
+     * Creates the store for a directory.
+     *
+     * @param packing the compression suffix for new files: empty or {@link #GZIP}
      */
     SnapshotFiles(DiskCalls disk, Path directory, String packing) {
         this.disk = disk;
@@ -81,14 +83,14 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         return FileNames.list(disk, directory, FileNames.SNAPSHOT);
     }
 
-    /** The files of one zxid; the first one counts, which is the plain one where there are several. */
+    /** Returns the files of one zxid. The first takes precedence; an uncompressed file sorts first. */
     private List<FileNames.Numbered> files(long zxid) {
         return files().stream().filter(file -> file.zxid() == zxid).toList();
     }
 
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
-        // In place of the one that counts: two of one zxid would be one too many.
+        // Replace the file that takes precedence, to avoid two snapshots with the same zxid.
         List<FileNames.Numbered> before = files(zxid);
         String name = before.isEmpty() || !isReadable(before.get(0).packing())
                 ? FileNames.of(FileNames.SNAPSHOT, zxid) + packing
@@ -97,10 +99,10 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     }
 
     /**
-     * Writes the state before the first transaction, also while another snapshot is being written: the log, which needs this one, cannot wait
-     * for that.
+     * Writes the snapshot of the initial state. This works even while another snapshot is being written, because the
+     * log needs it and cannot wait.
      *
-     * @param content writes it
+     * @param content writes the state to the given sink
      */
     void writeFresh(Consumer<SnapshotSink> content) {
         Path fresh = UnfinishedFiles.of(directory.resolve("fresh"));

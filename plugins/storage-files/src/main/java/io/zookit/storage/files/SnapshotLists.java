@@ -7,12 +7,14 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The access lists of a snapshot. The format wants them before the znodes, and they come with these: so a file begins with the lists of the
- * snapshot before, and is as it should be when no other has come. A list that no znode has any more stands in one more snapshot; those of
- * Apache's server have such lists too, and it drops them when it starts. One thread.
+ * The ACL table of a snapshot. The format requires the ACLs before the znodes, but the writer receives them with the
+ * znodes. A file therefore starts with the ACLs of the previous snapshot and needs no rewrite unless a new ACL appears.
+ *
+ * <p>An ACL that is no longer used remains in one more snapshot. Apache ZooKeeper's snapshots also contain unused ACLs,
+ * and it drops them at startup. Not thread-safe.
  */
 final class SnapshotLists {
-    /** With more of them some are new each time, so that it does not help to remember them. */
+    /** With more ACLs than this, every snapshot is likely to have new ones, so remembering them does not help. */
     private static final int REMEMBERED_MAX = 10_000;
 
     private final AclNumbers numbers = new AclNumbers();
@@ -21,7 +23,9 @@ final class SnapshotLists {
     private final int expected;
 
     /**
-     * @param expected different ones
+     * Creates a table.
+     *
+     * @param expected the initial ACLs, without duplicates
      */
     SnapshotLists(List<List<Acl>> expected) {
         for (List<Acl> list : expected) {
@@ -31,7 +35,7 @@ final class SnapshotLists {
         this.expected = expected.size();
     }
 
-    /** The number of a list that a znode has. */
+    /** Returns the number of a znode's ACL and marks the ACL as used. */
     long numberOf(List<Acl> list) {
         long number = numbers.of(list);
         if (number > inOrder.size()) {
@@ -41,17 +45,17 @@ final class SnapshotLists {
         return number;
     }
 
-    /** All, as they are written. */
+    /** Returns the complete table as it is written to the file. */
     AclNumbers numbers() {
         return numbers;
     }
 
-    /** Whether there is no list that was not expected. */
+    /** Returns whether all ACLs so far were expected. */
     boolean areAsExpected() {
         return inOrder.size() == expected;
     }
 
-    /** What to expect of the next snapshot: the lists that znodes have. */
+    /** Returns the ACLs to expect in the next snapshot: those in use, or none if there are too many. */
     List<List<Acl>> expectedNext() {
         return used.cardinality() > REMEMBERED_MAX
                 ? List.of()

@@ -1,5 +1,5 @@
 /**
- * Storage in Apache's own file formats.
+ * Storage in the file formats of Apache ZooKeeper.
  *
  * <pre>
  *   FilesStorage ── FileLog ────── LogRecovery, LogWriting, LogEnd        log.&lt;zxid&gt;
