@@ -1,4 +1,4 @@
-/** Keeps a server's memory in memory. */
+/** Storage plugin that keeps all data on the heap. */
 module io.zookit.storage.memory {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -2,19 +2,19 @@ package io.zookit.storage.memory;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What outlives a {@link MemoryStorage}: the synced contents of one server. Safe for all threads. */
+/** The synced data of one server, which outlives a {@link MemoryStorage}. Thread-safe. */
 final class MemoryContents {
     private final AtomicBoolean inUse = new AtomicBoolean();
     private final MemoryLog log = new MemoryLog();
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final MemoryValues values = new MemoryValues();
 
-    /** Takes it for one storage; false when another one has it. */
+    /** Acquires exclusive use of the data. Returns false if another storage is using it. */
     boolean tryLock() {
         return inUse.compareAndSet(false, true);
     }
 
-    /** Lets go of it, and of what was not synced. */
+    /** Releases the data and discards everything that was not synced. */
     void unlock() {
         log.dropUnsynced();
         snapshots.dropUnfinished();

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log as a list. Every method may be called by any thread. */
+/** Transaction log backed by a list. Thread-safe. */
 final class MemoryLog implements TransactionLog {
     /** A record of the log. */
     record Entry(long zxid, byte[] bytes) {}
 
     private final List<Entry> entries = new ArrayList<>();
     private int syncedCount;
-    // The newest one that was purged: the log can be cut there, too, which empties it.
+    // The newest purged zxid. Truncating after it is allowed and empties the log.
     private long purgedZxid;
 
     @Override
@@ -72,12 +72,12 @@ final class MemoryLog implements TransactionLog {
 
     @Override
     public void roll() {
-        // There are no files.
+        // There are no files to roll.
     }
 
     @Override
     public synchronized void purgeBefore(long zxid) {
-        // The last one stays: it says where the log ends.
+        // Always keep the last entry, which marks the end of the log.
         int count = Math.min(indexAfter(zxid - 1), syncedCount - 1);
         if (count > 0) {
             purgedZxid = entries.get(count - 1).zxid();
@@ -90,13 +90,13 @@ final class MemoryLog implements TransactionLog {
         entries.subList(syncedCount, entries.size()).clear();
     }
 
-    /** The oldest synced entry with a greater zxid, {@code null} for none. */
+    /** Returns the oldest synced entry with a greater zxid, or {@code null} if there is none. */
     private synchronized @Nullable Entry after(long zxid) {
         int index = indexAfter(zxid);
         return index < syncedCount ? entries.get(index) : null;
     }
 
-    /** How many entries have this zxid or a smaller one. */
+    /** Returns the number of entries whose zxid is less than or equal to the given one. */
     private int indexAfter(long zxid) {
         int low = 0;
         int high = entries.size();
@@ -111,7 +111,7 @@ final class MemoryLog implements TransactionLog {
         return low;
     }
 
-    /** A walk over the log; it holds no place but a zxid, so the log may change under it. */
+    /** Iterates over the log. Its position is a zxid, not an index, so the log may be modified concurrently. */
     private static final class Reader implements LogReader {
         private final MemoryLog log;
         private long position;

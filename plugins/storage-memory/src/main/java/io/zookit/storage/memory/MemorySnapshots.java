@@ -14,7 +14,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Snapshots as lists of what was written. Safe for all threads. */
+/** Stores each snapshot as lists of sessions and znodes. Thread-safe. */
 final class MemorySnapshots implements SnapshotStore {
     private record Session(long id, int timeoutMillis) {}
 
@@ -96,7 +96,7 @@ final class MemorySnapshots implements SnapshotStore {
         }
     }
 
-    /** A snapshot being written, by one thread. */
+    /** Collects one snapshot. Not thread-safe. */
     private final class Writer implements SnapshotWriter {
         private final long zxid;
         private final List<Session> sessions = new ArrayList<>();

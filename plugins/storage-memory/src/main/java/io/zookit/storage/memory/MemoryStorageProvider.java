@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Provides the storage {@code memory}. A provider that is used again gives a server with the same directories what it had
- * synced before; the directories are only names, nothing is created in them.
+ * Provides the {@code memory} storage plugin. If a provider instance is reused, a server with the same directories gets
+ * the data that it synced earlier. The directories serve only as keys; no files are created.
  */
 public final class MemoryStorageProvider implements StorageProvider {
-    /** By the directories of data and log. */
+    /** Keyed by data directory and log directory. */
     private final Map<List<Path>, MemoryContents> contents = new ConcurrentHashMap<>();
 
-    /** Called by the plugin loader, and by those who embed a server. */
+    /** Called by the plugin loader and by applications that embed a server. */
     public MemoryStorageProvider() {}
 
     @Override

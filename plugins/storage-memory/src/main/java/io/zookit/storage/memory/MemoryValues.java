@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Values in a map. Safe for all threads. */
+/** Value store backed by a map. Thread-safe. */
 final class MemoryValues implements ValueStore {
     private static final int VALUE_BYTES_MAX = 64 * 1024;
 

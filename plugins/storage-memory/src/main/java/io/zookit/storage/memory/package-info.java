@@ -1,5 +1,5 @@
 /**
- * Storage without files, for tests and for embedding. What was synced lives as long as the provider that made the storage.
+ * In-memory storage for tests and embedded servers. Synced data lives as long as the provider that created the storage.
  *
  * <pre>
  *   MemoryStorageProvider ── MemoryContents, one for each pair of directories ── MemoryLog, MemorySnapshots, MemoryValues
