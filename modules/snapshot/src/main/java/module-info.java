@@ -1,4 +1,4 @@
-/** The whole state of a server as one stream of bytes, in the format of Apache ZooKeeper's snapshots. */
+/** Reads and writes the complete state of a server as a byte stream in Apache ZooKeeper's snapshot format. */
 module io.zookit.snapshot {
     requires transitive io.zookit.spi;
     requires static org.jspecify;

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The access lists of a snapshot, and the number of each. */
+/** The ACL table of a snapshot, which assigns each distinct ACL a number, starting at 1. Not thread-safe. */
 public final class AclNumbers {
     private final Map<List<Acl>, Long> numbers = new LinkedHashMap<>();
     private @Nullable List<Acl> last;
     private long lastNumber;
 
-    /** No list yet. */
+    /** Creates an empty table. */
     public AclNumbers() {}
 
-    /** The number of a list, which is given now if it has none. */
+    /** Returns the number of an ACL, assigning the next free number if the ACL is new. */
     public long of(List<Acl> list) {
-        // Most znodes have the very list of the one before; its hash need not be computed.
+        // Most znodes share the ACL instance of the previous znode, which avoids computing its hash.
         if (list != last) {
             lastNumber = numbers.computeIfAbsent(List.copyOf(list), absent -> numbers.size() + 1L);
             last = list;
@@ -25,7 +25,7 @@ public final class AclNumbers {
         return lastNumber;
     }
 
-    /** All lists in the order of their numbers. */
+    /** Returns all ACLs in the order of their numbers. */
     Map<List<Acl>, Long> all() {
         return numbers;
     }

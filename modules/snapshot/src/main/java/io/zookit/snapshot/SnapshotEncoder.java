@@ -9,21 +9,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the parts of a snapshot, in the order in which its methods stand here. One thread. */
+/** Serializes a snapshot. Write the head first, then the znodes, then the end. Not thread-safe. */
 public final class SnapshotEncoder {
     private final SnapshotOutput out;
 
-    /** A session as it stands in a snapshot. */
+    /** A session entry of a snapshot. */
     public record Session(long id, int timeoutMillis) {}
 
     /**
-     * @param out gets large parts
+     * Creates an encoder.
+     *
+     * @param out the destination; it need not be buffered
      */
     public SnapshotEncoder(OutputStream out) {
         this.out = new SnapshotOutput(out);
     }
 
-    /** What comes before the znodes. */
+    /** Writes everything that precedes the znodes: the header, the sessions and the ACL table. */
     public void head(List<Session> sessions, AclNumbers lists) throws IOException {
         out.writeInt(SnapshotLayout.MAGIC);
         out.writeInt(SnapshotLayout.VERSION);
@@ -50,9 +52,9 @@ public final class SnapshotEncoder {
     }
 
     /**
-     * A znode; its parent came before.
+     * Writes a znode. Its parent must already have been written.
      *
-     * @param list the number of its access list
+     * @param list the number of the znode's ACL
      */
     public void node(String path, @Nullable ByteBuffer data, long list, PersistedStat stat) throws IOException {
         out.writeText(path.equals("/") ? SnapshotLayout.ROOT : path);
@@ -69,20 +71,20 @@ public final class SnapshotEncoder {
         out.writeLong(stat.pzxid());
     }
 
-    /** Znodes that another encoder has written. */
+    /** Copies znodes that another encoder has serialized. */
     public void nodes(ByteBuffer written) throws IOException {
         out.write(written);
     }
 
     /**
-     * The end.
+     * Ends the snapshot with its digest and last zxid, and flushes.
      *
-     * @param zxid the state is the one after this transaction
-     * @param digest of the tree, {@code null} when it is not known
+     * @param zxid the zxid of the last transaction that the snapshot includes
+     * @param digest the digest of the tree, or {@code null} if it is unknown
      */
     public void end(long zxid, @Nullable Long digest) throws IOException {
         endZnodes();
-        // A zxid of 0 says that the digest is not known.
+        // A zxid of 0 marks the digest as unknown.
         out.writeLong(digest == null ? 0 : zxid);
         out.writeInt(SnapshotLayout.DIGEST_VERSION);
         out.writeLong(digest == null ? 0 : digest);
@@ -93,8 +95,9 @@ public final class SnapshotEncoder {
     }
 
     /**
-     * The end of a snapshot whose name says its zxid, without a digest. Apache's server of any version reads it, also with {@code
-     * digest.enabled=false}; then it reads none with a digest, not even its own.
+     * Ends the snapshot without a digest or last zxid, and flushes. The file name must supply the zxid. Every Apache
+     * ZooKeeper version can read this form, even with {@code digest.enabled=false}; with that setting it cannot read
+     * any snapshot that has a digest, including its own.
      */
     public void end() throws IOException {
         endZnodes();
@@ -106,7 +109,7 @@ public final class SnapshotEncoder {
         out.writeSeal();
     }
 
-    /** Hands everything to the stream below. */
+    /** Writes all buffered bytes to the underlying stream. */
     public void flush() throws IOException {
         out.flush();
     }

@@ -2,7 +2,7 @@ package io.zookit.snapshot;
 
 import java.io.IOException;
 
-/** Bytes that no snapshot has. Told from a failure of the disk by its type. */
+/** Signals that a snapshot is malformed or corrupt, as opposed to an I/O failure. */
 public final class SnapshotFormatException extends IOException {
     private static final long serialVersionUID = 1L;
 

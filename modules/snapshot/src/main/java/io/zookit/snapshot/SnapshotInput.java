@@ -9,11 +9,17 @@ import java.util.Arrays;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the primitives of a snapshot and keeps the sum of all bytes read so far, to be compared with the seals. */
+/**
+ * Reads the primitive values of a snapshot and maintains the running Adler-32 checksum that the seals are compared
+ * with. Not thread-safe.
+ */
 public final class SnapshotInput {
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** Nothing is allocated by a length that a damaged file claims: longer values grow as their bytes come in. */
+    /**
+     * Limit of the initial allocation for a value. A corrupt length field cannot allocate more, because the array grows
+     * only as data arrives.
+     */
     private static final int BELIEVED_BYTES_MAX = 1 << 20;
 
     private final InputStream in;
@@ -26,7 +32,7 @@ public final class SnapshotInput {
     /**
      * Creates a reader for a stored snapshot, whose values may have any length.
      *
-     * @param in the stream, which is read in large parts
+     * @param in the source; it need not be buffered
      */
     public SnapshotInput(InputStream in) {
         this(in, Long.MAX_VALUE);
@@ -46,7 +52,7 @@ public final class SnapshotInput {
         return valueBytesMax;
     }
 
-    /** How many (unpacked) bytes were read. */
+    /** Returns the number of uncompressed bytes consumed so far. */
     public long offset() {
         return offset + buffer.position();
     }
@@ -96,19 +102,19 @@ public final class SnapshotInput {
         return bytes;
     }
 
-    /** Whether everything was read. */
+    /** Returns whether the end of the stream has been reached. */
     boolean isAtEnd() throws IOException {
         return !buffer.hasRemaining() && !fill();
     }
 
-    /** The sum of everything read so far. */
+    /** Returns the checksum of all bytes consumed so far. */
     long sum() {
         sum.update(buffer.array(), summedUpTo, buffer.position() - summedUpTo);
         summedUpTo = buffer.position();
         return sum.getValue();
     }
 
-    /** Whether the next eight bytes are that sum. */
+    /** Returns whether the next eight bytes equal the current checksum. */
     boolean sumFollows() throws IOException {
         require(Long.BYTES);
         return buffer.getLong(buffer.position()) == sum();

@@ -1,30 +1,39 @@
 package io.zookit.snapshot;
 
 /**
- * The layout of a snapshot, which is Apache's: header, sessions, access lists by number, znodes with parents before children and
- * the path {@code /} as their end, then a seal; then the digest with the zxid at which it was taken and a seal; then the last zxid
- * that went in, and a seal. Servers before 3.6 write neither the digest nor the last zxid, those before 3.9 no last zxid, and any server leaves
- * out what its configuration has switched off ({@code digest.enabled}, {@code serializeLastProcessedZxid.enabled}).
+ * The snapshot format, as defined by Apache ZooKeeper. A <em>seal</em> is the Adler-32 checksum of all preceding bytes,
+ * followed by the string {@code /}.
+ *
+ * <ol>
+ *   <li>The header, the sessions and the numbered ACLs.
+ *   <li>The znodes, parents before children, terminated by the path {@code /}; then a seal.
+ *   <li>The digest with the zxid at which it was computed; then a seal.
+ *   <li>The last zxid that the snapshot includes; then a seal.
+ * </ol>
+ *
+ * <p>Servers before 3.6 write neither the digest nor the last zxid, and servers before 3.9 do not write the last zxid.
+ * Either part can also be disabled ({@code digest.enabled}, {@code serializeLastProcessedZxid.enabled}).
  */
 final class SnapshotLayout {
     static final int MAGIC = 0x5A4B534E;
     static final int VERSION = 2;
 
     /**
-     * Where Apache writes -1 and never looks again: this snapshot is ours. Of others the digest is not taken at its word, because
-     * Apache's servers record ones that do not fit the very znodes they stand behind; the seals protect those as well.
+     * Marks a snapshot as written by Zookit. Stored in the database ID field, which Apache ZooKeeper sets to -1 and
+     * ignores. The digests of other snapshots are not trusted, because Apache ZooKeeper can record a digest that does
+     * not match the znodes in the file. The seals still protect those snapshots.
      */
     static final long OURS = 0x5A4F4F4B4954L;
 
     static final int DIGEST_VERSION = 2;
 
-    /** Ends the znodes, and follows each sum. */
+    /** Terminates the znodes and follows each checksum. */
     static final String SEAL = "/";
 
-    /** How the root is written. */
+    /** The serialized path of the root znode. */
     static final String ROOT = "";
 
-    /** The number of the list that gives everything to every client; it stands in no table. */
+    /** The number of the open ACL, which grants all permissions to everyone. It is not listed in the ACL table. */
     static final long OPEN_ACL = -1;
 
     private SnapshotLayout() {}

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the primitives of a snapshot and keeps the sum of all bytes so far, which is what a seal holds. */
+/** Writes the primitive values of a snapshot and maintains the running Adler-32 checksum for the seals. */
 final class SnapshotOutput {
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -50,7 +50,7 @@ final class SnapshotOutput {
         }
     }
 
-    /** Writes the sum of everything before it, earlier seals included. */
+    /** Writes a seal: the checksum of all preceding bytes, including earlier seals, and a terminator. */
     void writeSeal() throws IOException {
         flush();
         writeLong(sum.getValue());
@@ -64,7 +64,7 @@ final class SnapshotOutput {
         return buffer;
     }
 
-    /** Hands everything to the stream below. */
+    /** Writes all buffered bytes to the underlying stream. */
     void flush() throws IOException {
         sum.update(buffer.array(), 0, buffer.position());
         out.write(buffer.array(), 0, buffer.position());

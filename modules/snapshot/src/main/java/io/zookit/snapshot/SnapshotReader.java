@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the content of one snapshot and compares every seal. One thread. */
+/** Parses one snapshot and verifies all its checksums. Not thread-safe. */
 public final class SnapshotReader {
-    /** In the place of the zxid of a snapshot that says it itself, at its end. */
+    /** Passed as the zxid of a snapshot that has no file name and records its zxid only at its end. */
     public static final long UNNAMED = -1;
 
     /** The approximate heap size of an ACL entry without its text. */
@@ -29,8 +29,10 @@ public final class SnapshotReader {
     private final Map<Long, List<Acl>> lists = new HashMap<>();
 
     /**
-     * @param zxid the state is the one after this transaction, as its name says; {@link #UNNAMED} for one without a name
-     * @param sink gets what is read, and the end last
+     * Creates a reader.
+     *
+     * @param zxid the zxid from the snapshot's file name, or {@link #UNNAMED}
+     * @param sink receives the contents as they are read; its end is signaled only after all checksums are verified
      */
     public SnapshotReader(SnapshotInput in, long zxid, SnapshotSink sink) {
         this.in = in;
@@ -40,10 +42,10 @@ public final class SnapshotReader {
     }
 
     /**
-     * Reads all of it.
+     * Reads the whole snapshot into the sink.
      *
-     * @throws SnapshotFormatException when it is no snapshot, or not what was written
-     * @throws java.io.EOFException when it ends too early
+     * @throws SnapshotFormatException if the input is not a snapshot or is corrupt
+     * @throws java.io.EOFException if the input is truncated
      */
     public void read() throws IOException {
         if (in.readInt() != SnapshotLayout.MAGIC || in.readInt() != SnapshotLayout.VERSION) {
@@ -101,8 +103,7 @@ public final class SnapshotReader {
         String path;
         while (!(path = in.readText()).equals(SnapshotLayout.SEAL)) {
             byte[] data = in.readData();
-            // A foreign snapshot that was written while a list came into use may lack it; the log, which is replayed,
-            // has it.
+            // Apache ZooKeeper may omit an ACL that was first used during the snapshot. Log replay restores it.
             List<Acl> list = lists.getOrDefault(in.readLong(), Acl.NOBODY);
             PersistedStat stat = new PersistedStat(
                     in.readLong(),
@@ -126,7 +127,7 @@ public final class SnapshotReader {
         }
     }
 
-    /** The parts that not every server writes. The sink hears of them only after the last seal. */
+    /** Reads the optional digest and last zxid, and passes them to the sink after the last seal is verified. */
     private void readEnd(boolean isOurs) throws IOException {
         long newestZxid = zxid;
         Long digest = null;
@@ -150,7 +151,7 @@ public final class SnapshotReader {
         sink.end(digest);
     }
 
-    /** What follows the zxid of a digest; {@code null} for one that is not taken at its word. */
+    /** Reads the digest version and value. Returns {@code null} if the digest is untrusted or of another version. */
     private @Nullable Long readDigest(boolean isBelieved) throws IOException {
         int version = in.readInt();
         if (version < SnapshotLayout.DIGEST_VERSION) {

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored snapshot as a stream of bytes. It is read twice: the access lists come first in the stream and with the znodes in the storage, and who
- * takes a long stream wants to know how long it is.
+ * Serializes a stored snapshot as a byte stream. The snapshot is read twice, because the stream needs the ACLs first
+ * while the storage delivers them with the znodes, and because the receiver needs the length in advance.
  */
 public final class SnapshotStream {
     private final Consumer<SnapshotSink> content;
@@ -25,10 +25,10 @@ public final class SnapshotStream {
     private final long length;
 
     /**
-     * Reads the snapshot for the first time.
+     * Reads the snapshot once to collect its sessions and ACLs and to compute its length.
      *
-     * @param content writes the same snapshot into each sink; what it throws is passed on
-     * @param zxid the state is the one after this transaction
+     * @param content writes the same snapshot to each sink that it is given; its exceptions are propagated
+     * @param zxid the zxid of the last transaction that the snapshot includes
      */
     public SnapshotStream(Consumer<SnapshotSink> content, long zxid) {
         this.content = content;
@@ -45,15 +45,15 @@ public final class SnapshotStream {
         this.length = count.bytes;
     }
 
-    /** How many bytes it has. */
+    /** Returns the length of the stream in bytes. */
     public long length() {
         return length;
     }
 
     /**
-     * Reads the snapshot again, and writes all of it.
+     * Reads the snapshot again and writes it to a stream.
      *
-     * @throws IOException when it cannot be written
+     * @throws IOException if writing fails
      */
     public void writeTo(OutputStream out) throws IOException {
         SnapshotEncoder encoder = new SnapshotEncoder(out);
@@ -67,7 +67,7 @@ public final class SnapshotStream {
         encoder.end(zxid, nodes.digest);
     }
 
-    /** Hands znodes to an encoder. */
+    /** Forwards znodes to an encoder. */
     private final class Nodes implements SnapshotSink {
         private final SnapshotEncoder encoder;
         private final boolean first;
@@ -100,7 +100,7 @@ public final class SnapshotStream {
         }
     }
 
-    /** Counts bytes. */
+    /** Counts and discards bytes. */
     private static final class Count extends OutputStream {
         private long bytes;
 
