@@ -1,4 +1,4 @@
-/** The plugin {@code netty}: carries bytes between clients and the pipeline. */
+/** The {@code netty} transport plugin, which moves bytes between clients and the request pipeline. */
 module io.zookit.transport.netty {
     requires io.netty.buffer;
     requires io.netty.common;

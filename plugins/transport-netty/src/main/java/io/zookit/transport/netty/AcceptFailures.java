@@ -6,13 +6,15 @@ import io.zookit.tls.ConnectionFailures;
 import java.util.function.LongSupplier;
 
 /**
- * The last handler of a listening port. With too many open files accepting fails each second for as long as clients try, and Netty would log each
- * failure with its stack.
+ * The last handler of a listening channel; logs accept failures at a limited rate. When file descriptors run out,
+ * accepting fails every second while clients keep connecting, and Netty would log each failure with a stack trace.
  */
 final class AcceptFailures extends ChannelInboundHandlerAdapter {
     private final ConnectionFailures failures;
 
     /**
+     * Creates the handler.
+     *
      * @param clockNanos a monotonic clock
      */
     AcceptFailures(LongSupplier clockNanos) {

@@ -3,7 +3,7 @@ package io.zookit.transport.netty;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Says why an address cannot be listened on, and what to do. */
+/** Builds the error message for an address that cannot be bound, with the cause and a remedy. */
 final class BindFailure {
     private BindFailure() {}
 
@@ -12,7 +12,7 @@ final class BindFailure {
                 + explanation(address, reason);
     }
 
-    /** Whether a process listens there, as far as the system says. */
+    /** Returns whether the operating system reported that the address is already in use. */
     static boolean isInUse(@Nullable Throwable reason) {
         return reason != null && String.valueOf(reason.getMessage()).contains("in use");
     }

@@ -8,11 +8,14 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes on their way out, in order. Copies are joined into direct chunks, so that many small sends become one write; bytes that never
- * change stay where they are, each in a chunk on the heap. Not safe for threads.
+ * An ordered queue of outbound bytes. Copied bytes are coalesced into direct buffers, so that many small sends become
+ * one write. Immutable bytes are not copied; each such send becomes a heap chunk. Not thread-safe.
  */
 final class Chunks {
-    /** Where joining ends: beyond it copying into a growing buffer costs more than another element of a gathering write. */
+    /**
+     * Maximum size of a coalesced chunk. Beyond it, copying into a growing buffer costs more than another element in a
+     * gathering write.
+     */
     private static final int CHUNK_BYTES_MAX = 64 * 1024;
 
     private static final int CHUNK_BYTES_MIN = 256;
@@ -26,7 +29,10 @@ final class Chunks {
         this.allocator = allocator;
     }
 
-    /** Copies bytes from position to limit; the position stays. Long ones become several chunks, so that each is seen to leave. */
+    /**
+     * Copies the bytes from position to limit without changing the position. Large input is split into several chunks,
+     * so that write progress is reported for each.
+     */
     void append(ByteBuffer bytes) {
         for (int from = bytes.position(); from < bytes.limit(); from += CHUNK_BYTES_MAX) {
             append(bytes, from, Math.min(CHUNK_BYTES_MAX, bytes.limit() - from));
@@ -42,19 +48,19 @@ final class Chunks {
         }
         chunk.ensureWritable(length);
         int at = chunk.writerIndex();
-        // Absolute on both sides: the same buffer may be on its way to other connections, on other threads.
+        // Use absolute indexes: other threads may be sending the same buffer to other connections.
         ByteBuffer room = chunk.internalNioBuffer(at, length);
         room.put(room.position(), bytes, from, length);
         chunk.writerIndex(at + length);
     }
 
-    /** Adds bytes that never change, without copying them. */
+    /** Appends immutable bytes without copying them. */
     void appendUnchanging(ByteBuffer bytes) {
         pushLast();
         pushFull(Unpooled.wrappedBuffer(bytes));
     }
 
-    /** Moves everything behind what another holds. */
+    /** Moves all chunks to the end of another queue. */
     void moveTo(Chunks other) {
         for (ByteBuf chunk = poll(); chunk != null; chunk = poll()) {
             other.pushLast();
@@ -66,7 +72,7 @@ final class Chunks {
         }
     }
 
-    /** The first chunk, now the caller's, or {@code null} when there is none. */
+    /** Removes and returns the first chunk, or {@code null} if there is none. The caller takes ownership. */
     @Nullable
     ByteBuf poll() {
         if (full != null) {
@@ -79,13 +85,13 @@ final class Chunks {
         ByteBuf only = last;
         if (only != null) {
             last = null;
-            // The next round is likely to be like this one: a chunk of the right size need not grow.
+            // The next cycle probably sends a similar amount, and a chunk of the right size does not have to grow.
             expectedBytes = Math.max(CHUNK_BYTES_MIN, Math.min(CHUNK_BYTES_MAX, only.readableBytes()));
         }
         return only;
     }
 
-    /** Drops everything. */
+    /** Releases all chunks. */
     void release() {
         for (ByteBuf chunk = poll(); chunk != null; chunk = poll()) {
             chunk.release();

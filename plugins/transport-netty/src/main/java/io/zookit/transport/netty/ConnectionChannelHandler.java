@@ -18,7 +18,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The last step of a channel: turns Netty's events into calls on a {@link NettyConnection}. Used by the channel's loop. */
+/**
+ * The last handler of a client channel; translates Netty events into calls on a {@link NettyConnection}. Not
+ * thread-safe; used only by the channel's event loop.
+ */
 final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
     private final LoopRound round;
     private final NettySettings settings;
@@ -26,7 +29,9 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
     private @Nullable NettyConnection connection;
 
     /**
-     * @param encryption what failed handshakes are told to
+     * Creates the handler for one channel.
+     *
+     * @param encryption receives handshake failures; {@code null} on a port without TLS
      */
     ConnectionChannelHandler(LoopRound round, NettySettings settings, @Nullable Encryption encryption) {
         this.round = round;
@@ -34,7 +39,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         this.encryption = encryption;
     }
 
-    /** The connection, once the channel is active. */
+    /** Returns the connection, or {@code null} until the channel is active. */
     @Nullable
     NettyConnection connection() {
         return connection;
@@ -49,7 +54,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
             connection = opened;
             opened.open();
         } else {
-            // The other side was gone before we looked: there is no client to serve.
+            // The peer has already disconnected.
             var unused = context.close();
         }
     }
@@ -93,7 +98,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         try {
             return List.of((X509Certificate[]) session.getPeerCertificates());
         } catch (SSLPeerUnverifiedException none) {
-            // It was not asked for one, or may be without.
+            // No client certificate was requested, or it was optional.
             return List.of();
         }
     }
@@ -110,7 +115,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         if (connection == null) {
             var unused = context.close();
         } else if (failure.getCause() instanceof SSLException) {
-            // The client gets to hear why: the reason is on its way to it.
+            // Close gracefully, so that the pending TLS alert reaches the client.
             connection.close();
         } else {
             connection.failed(failure);

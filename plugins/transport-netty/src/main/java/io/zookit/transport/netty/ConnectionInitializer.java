@@ -6,7 +6,10 @@ import io.netty.channel.EventLoop;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the steps of an accepted channel. The first of them is done with the loop's shared receive buffer when its call returns. */
+/**
+ * Sets up the handlers of an accepted channel. The first handler must be finished with the event loop's shared receive
+ * buffer when it returns.
+ */
 final class ConnectionInitializer extends ChannelInitializer<Channel> {
     private final Map<EventLoop, LoopRound> rounds;
     private final NettySettings settings;
@@ -14,8 +17,10 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     private final boolean takesPlain;
 
     /**
-     * @param encryption for clients that come by TLS; without, they cannot
-     * @param takesPlain whether clients may come without it
+     * Creates the initializer for one port.
+     *
+     * @param encryption the TLS support, or {@code null} if the port does not accept TLS
+     * @param takesPlain whether the port accepts plaintext connections
      */
     ConnectionInitializer(
             Map<EventLoop, LoopRound> rounds,

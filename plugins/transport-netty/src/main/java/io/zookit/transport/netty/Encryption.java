@@ -18,13 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What all connections by TLS share: keys, and threads for what takes a millisecond or more, so that the event loops go on serving the clients
- * there are while thousands come back at once. The threads end when there is nothing to do. All methods may be called by any thread.
+ * State shared by all TLS connections: the key material and a thread pool for handshake tasks. These tasks take a
+ * millisecond or more, so running them off the event loops keeps existing clients served while thousands reconnect.
+ * Idle threads exit. Thread-safe.
  */
 final class Encryption implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
 
-    /** Where a handshake may wait for the servers of an authority. */
+    /** Pool size if handshakes can block on a CA's revocation servers. */
     private static final int WAITING_THREADS = 16;
 
     private static final int IDLE_SECONDS = 10;
@@ -38,8 +39,10 @@ final class Encryption implements Executor {
     private final ThreadPoolExecutor threads;
 
     /**
-     * @param firstByteMillis how long a client may take to say anything
-     * @param factory of threads
+     * Creates the shared state.
+     *
+     * @param firstByteMillis how long a client may take to send its first byte
+     * @param factory creates the handshake threads
      */
     Encryption(ServerTls tls, int firstByteMillis, ThreadFactory factory) {
         this.tls = tls;
@@ -47,7 +50,7 @@ final class Encryption implements Executor {
         int count = tls.asksElsewhere()
                 ? WAITING_THREADS
                 : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        // A connection has one task at a time, so that the limit of connections is that of the queue.
+        // Each connection has at most one task at a time, so the connection limit also bounds the queue.
         this.threads = new ThreadPoolExecutor(
                 count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
                     started.removeIf(each -> !each.isAlive());
@@ -68,13 +71,13 @@ final class Encryption implements Executor {
     }
 
     /**
-     * Netty's handler for a new connection.
+     * Creates Netty's TLS handler for a new connection.
      *
-     * @param tasks runs what takes long
+     * @param tasks runs the slow handshake tasks
      */
     SslHandler handler(PeerFacts peer, Executor tasks) {
         SslHandler handler = new SslHandler(tls.engine(peer.remoteAddress()), tasks);
-        // The pipeline has one limit for all that a client does before it has a session.
+        // The request pipeline applies one timeout to everything that precedes a session, including the handshake.
         handler.setHandshakeTimeoutMillis(0);
         handshakes.incrementAndGet();
         var unused = handler.handshakeFuture().addListener(ended -> {
@@ -86,17 +89,17 @@ final class Encryption implements Executor {
         return handler;
     }
 
-    /** Handshakes that are under way. */
+    /** Returns the number of handshakes in progress. */
     int handshakes() {
         return handshakes.get();
     }
 
-    /** Handshakes that have led to no connection. */
+    /** Returns the number of failed handshakes. */
     long failedHandshakes() {
         return failed.sum();
     }
 
-    /** Days until clients refuse the certificate. */
+    /** Returns the number of days until the server certificate expires. */
     double certificateDays() {
         return tls.certificateDays();
     }
@@ -107,10 +110,10 @@ final class Encryption implements Executor {
     }
 
     /**
-     * Looks at the files and at the end of the certificate, on a thread that may wait. Without one this look is left out, and the next one is
-     * as good.
+     * Checks the key files and the certificate expiry on a pool thread, which may block. If no thread can be started,
+     * the check is skipped until the next period.
      *
-     * @param takesChanges whether files that have changed count
+     * @param takesChanges whether to reload changed files
      */
     void look(boolean takesChanges) {
         try {
@@ -122,7 +125,7 @@ final class Encryption implements Executor {
         }
     }
 
-    /** Ends the threads and joins them, within a bound each. */
+    /** Stops the threads and waits a bounded time for each. */
     void end(long timeoutMillis) throws InterruptedException {
         threads.shutdownNow();
         boolean ended = threads.awaitTermination(timeoutMillis + 1000, TimeUnit.MILLISECONDS);

@@ -11,9 +11,11 @@ import io.netty.channel.epoll.EpollIoOps;
 import io.netty.util.concurrent.ThreadAwareExecutor;
 
 /**
- * Netty's epoll handler, except that a descriptor that no read or write waits for stays registered. Netty 4.2.18 takes it out of the set and
- * cannot put it back: a connection whose peer has finished its side, with reading stopped, would fail as soon as a write to it
- * has to wait. Such a descriptor waits for nothing here, edge-triggered so that an error is reported once and not for ever.
+ * Wraps Netty's epoll handler so that a descriptor stays registered while it has no read or write interest.
+ *
+ * <p>Netty 4.2.18 removes such a descriptor from the epoll set and cannot add it again. A half-closed connection with
+ * reading paused would then fail as soon as a write has to wait. This class registers the descriptor with no events
+ * instead, edge-triggered so that an error is reported only once.
  */
 final class EpollHandler implements IoHandler {
     private final IoHandler epoll;

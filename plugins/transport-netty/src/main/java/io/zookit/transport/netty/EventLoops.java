@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The event loops, the threads they run on, and the channel type that goes with the way they wait. Safe for all threads. */
+/** The event loops, their threads and the matching server channel type (epoll or NIO). Thread-safe. */
 final class EventLoops {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
 
@@ -41,9 +41,9 @@ final class EventLoops {
     }
 
     /**
-     * Makes the loops; a thread starts with its loop's first work.
+     * Creates the event loops. Each thread starts when its loop receives the first task.
      *
-     * @throws TransportException when epoll is insisted on and not to be had
+     * @throws TransportException if epoll is required but unavailable
      */
     static EventLoops open(NettySettings settings, ThreadFactory threads) {
         boolean epoll = usesEpoll(settings.polling());
@@ -85,14 +85,14 @@ final class EventLoops {
         return serverChannelType;
     }
 
-    /** Opens a channel that listens nowhere, and closes it: Netty then has the classes that listening needs, before it is time for that. */
+    /** Opens and closes an unbound channel, so that Netty loads its classes before the server starts listening. */
     void tryChannel() {
         Channel channel = new ReflectiveChannelFactory<>(serverChannelType).newChannel();
         channel.alloc().ioBuffer().release();
         channel.unsafe().closeForcibly();
     }
 
-    /** The loop that runs the tasks given to the transport. */
+    /** Returns the event loop that runs the tasks submitted to the transport. */
     EventLoop first() {
         return first;
     }
@@ -105,7 +105,7 @@ final class EventLoops {
         return loops;
     }
 
-    /** Ends the loops and joins their threads, within a bound each. */
+    /** Stops the event loops and waits a bounded time for each thread. */
     void end(long timeoutMillis) throws InterruptedException {
         var unused = group.shutdownGracefully(0, timeoutMillis, TimeUnit.MILLISECONDS);
         boolean ended = group.awaitTermination(timeoutMillis + 1000, TimeUnit.MILLISECONDS);

@@ -9,9 +9,9 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands received bytes to the receiver and keeps what it leaves. While nothing is left over no buffer is held. A kept buffer is
- * never larger than twice what has really arrived: no length that a client claims is believed here. Used by the connection's
- * loop only.
+ * Delivers received bytes to the receiver and retains those that it does not consume. No buffer is held while nothing
+ * is retained. A retained buffer is at most twice as large as the data that has actually arrived; it is never sized by
+ * a length field from the client. Not thread-safe; used only by the connection's event loop.
  */
 final class Incoming {
     private static final int LEFT_BYTES_MIN = 256;
@@ -29,16 +29,16 @@ final class Incoming {
         return left != null;
     }
 
-    /** Bytes of memory behind what is left. */
+    /** Returns the capacity of the buffer that holds the retained bytes. */
     int leftBytes() {
         return left == null ? 0 : left.capacity();
     }
 
     /**
-     * Offers what is left followed by new bytes.
+     * Delivers the retained bytes followed by new bytes.
      *
-     * @param input the new bytes; stays the caller's
-     * @return the receiver's answer: whether to go on reading
+     * @param input the new bytes; the caller keeps ownership
+     * @return whether the receiver wants reading to continue
      */
     boolean offer(ByteBuf input) {
         if (left == null) {
@@ -52,7 +52,7 @@ final class Incoming {
         return offerLeft();
     }
 
-    /** Offers what is left, if anything, again. */
+    /** Delivers the retained bytes again, if there are any. */
     boolean offerLeft() {
         ByteBuf bytes = left;
         if (bytes == null) {
@@ -65,7 +65,7 @@ final class Incoming {
         return goOn;
     }
 
-    /** Keeps bytes without offering them. */
+    /** Retains bytes without delivering them. */
     void keep(ByteBuf input) {
         if (left == null) {
             left = copyOf(input);
@@ -74,7 +74,7 @@ final class Incoming {
         }
     }
 
-    /** Drops what is left. */
+    /** Discards the retained bytes. */
     void release() {
         if (left != null) {
             left.release();

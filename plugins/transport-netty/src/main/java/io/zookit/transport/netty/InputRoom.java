@@ -9,16 +9,17 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Bounds the memory behind requests that have arrived in part, for all connections of an event loop together. While it is full, a few
- * connections at a time go on until their request is whole, and the others are not read; what is short is read from all of them. Used by the
- * loop's thread only.
+ * Inbound buffer budget: limits the memory that partially received requests use across all connections of an event
+ * loop. While the budget is exhausted, only a few connections at a time may finish their partial request, and the
+ * others are paused. Connections without a partial request are still read, so short requests get through. Not
+ * thread-safe; used only by the event loop.
  */
 final class InputRoom {
-    /** How many requests are read to their end while the room is full. */
+    /** Number of connections that may finish a request while the budget is exhausted. */
     private static final int FINISHING_MAX = 4;
-    /** How long one of these may bring nothing. */
+    /** Time after which such a connection is closed if it has sent nothing. */
     private static final long PATIENCE_NANOS = 5_000_000_000L;
-    /** In how many looks, between which it was read: when the loop itself was late, the client is not to blame. */
+    /** Number of checks that must also have passed, so that a client is not closed because the event loop stalled. */
     private static final int PATIENCE_LOOKS = 50;
 
     private final long bytesMax;
@@ -28,7 +29,9 @@ final class InputRoom {
     private long bytes;
 
     /**
-     * @param bytesMax from when on connections wait
+     * Creates a budget.
+     *
+     * @param bytesMax the memory use at which connections are paused
      * @param clockNanos a monotonic clock
      */
     InputRoom(long bytesMax, LongSupplier clockNanos) {
@@ -36,22 +39,22 @@ final class InputRoom {
         this.clockNanos = clockNanos;
     }
 
-    /** A connection that has sent the beginning of a request. */
+    /** A connection with a partially received request. */
     interface Reader {
-        /** Bytes received of it since the connection was opened. */
+        /** Returns the number of bytes received since the connection was opened. */
         long receivedBytes();
 
-        /** There may be room: it is to ask again. */
+        /** Signals that memory may be available, so the connection should try again. */
         void askAgain();
 
-        /** It brings nothing while others wait for it. */
+        /** Closes the connection because it makes no progress while others are waiting. */
         void giveUp();
     }
 
-    /** How much one of the few had brought at a time, and how often it was looked at since. */
+    /** The last observed progress of a finishing connection, its time, and the number of checks since then. */
     private record Progress(long receivedBytes, long nanos, int looks) {}
 
-    /** Memory was taken, or given back when negative. */
+    /** Records allocated memory, or released memory if the argument is negative. */
     void add(long more) {
         bytes += more;
     }
@@ -60,12 +63,12 @@ final class InputRoom {
         return bytes >= bytesMax;
     }
 
-    /** Whether reads are to be small, since much of what they bring may have to stay. */
+    /** Returns whether reads should be small, because much of the data may have to be retained. */
     boolean isNearlyFull() {
         return bytes >= bytesMax / 2;
     }
 
-    /** Whether a connection may be read that has sent the beginning of a request; if not, it is told when to ask again. */
+    /** Returns whether a connection with a partial request may be read. If not, it is queued and notified later. */
     boolean mayRead(Reader reader) {
         if (!isFull() || finishing.containsKey(reader)) {
             waiting.remove(reader);
@@ -80,7 +83,7 @@ final class InputRoom {
         return false;
     }
 
-    /** A connection has sent a whole request, is not read for another reason, or is gone. */
+    /** Removes a connection that has completed its request, is paused for another reason, or is closed. */
     void leave(Reader reader) {
         if (!waiting.isEmpty()) {
             waiting.remove(reader);
@@ -90,12 +93,12 @@ final class InputRoom {
         }
     }
 
-    /** Whether {@link #look} has something to do. */
+    /** Returns whether connections are waiting, in which case {@link #look} must be called. */
     boolean isWaitedFor() {
         return !waiting.isEmpty();
     }
 
-    /** Has as many connections ask again as there may be room for, and gives up those that keep others waiting. Called now and then. */
+    /** Closes stalled connections and wakes as many waiting ones as the budget may allow. Called periodically. */
     void look(int bytesEach) {
         long now = clockNanos.getAsLong();
         List<Reader> stuck = new ArrayList<>();

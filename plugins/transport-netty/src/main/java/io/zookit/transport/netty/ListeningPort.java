@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An address that connections are accepted at. One thread at a time. */
+/** A listening socket that can be moved to another address. Not thread-safe. */
 final class ListeningPort {
     private static final Logger LOG = LoggerFactory.getLogger(ListeningPort.class);
 
@@ -25,9 +25,9 @@ final class ListeningPort {
     }
 
     /**
-     * Begins to accept.
+     * Starts accepting connections.
      *
-     * @throws TransportException when the address cannot be bound
+     * @throws TransportException if the address cannot be bound
      */
     static ListeningPort open(ServerBootstrap bootstrap, InetSocketAddress address) {
         return new ListeningPort(bootstrap, bind(bootstrap, address));
@@ -37,7 +37,7 @@ final class ListeningPort {
         return (InetSocketAddress) listening.localAddress();
     }
 
-    /** Accepts at another address, or goes on at this one when that cannot be bound. */
+    /** Moves to another address. If that cannot be bound, keeps listening on the current one and throws. */
     void moveTo(InetSocketAddress address) {
         Channel before = listening;
         InetSocketAddress old = address();
@@ -53,7 +53,7 @@ final class ListeningPort {
         }
     }
 
-    /** Whether one of two addresses cannot be listened on while the other is: all addresses of a machine include each of them. */
+    /** Returns whether two addresses conflict. The wildcard address conflicts with every address on the same port. */
     private static boolean overlaps(InetSocketAddress one, InetSocketAddress other) {
         return one.getPort() == other.getPort()
                 && (one.equals(other)
@@ -61,7 +61,7 @@ final class ListeningPort {
                         || other.getAddress().isAnyLocalAddress());
     }
 
-    /** Accepts at another address after the port was let go of, or at the old one again. */
+    /** Binds the new address after the old one has been released. On failure, rebinds the old address and throws. */
     private void moveFrom(InetSocketAddress old, InetSocketAddress address) {
         try {
             listening = bindFreed(bootstrap, address);
@@ -78,12 +78,15 @@ final class ListeningPort {
             throw new TransportException(BindFailure.message(address, reason), reason);
         }
         Channel channel = bound.channel();
-        // Behind Netty's own handler, which lets a port that fails rest for a second.
+        // Added after Netty's own handler, which pauses accepting for one second after a failure.
         channel.pipeline().addLast(new AcceptFailures(System::nanoTime));
         return channel;
     }
 
-    /** Binds a port that was just let go of: with NIO the system has it back only after the loop's next look at its channels. */
+    /**
+     * Binds a port that was just closed, with retries. With NIO the port is released only at the event loop's next
+     * select.
+     */
     private static Channel bindFreed(ServerBootstrap bootstrap, InetSocketAddress address) {
         for (int attempt = 1; attempt < FREED_ATTEMPTS; attempt++) {
             try {
@@ -103,7 +106,7 @@ final class ListeningPort {
         return bind(bootstrap, address);
     }
 
-    /** Accepts no more. */
+    /** Stops accepting connections. */
     void close(long timeoutMillis) throws InterruptedException {
         listening.close().await(timeoutMillis);
     }

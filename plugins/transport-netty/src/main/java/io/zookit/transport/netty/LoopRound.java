@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one event loop does after its readable connections and its tasks, before it waits again: it tells the pipeline that the
- * batch is over, then writes to each connection that got something to send. Used by the loop's thread only, but for
- * {@link #execute}.
+ * The work at the end of each event loop cycle, after reads and tasks and before the loop waits again. It notifies the
+ * request pipeline that the batch has ended, then writes to each connection with pending output. Not thread-safe; used
+ * only by the event loop, except for {@link #execute}.
  */
 final class LoopRound implements Runnable, Executor {
     private static final Logger LOG = LoggerFactory.getLogger(LoopRound.class);
 
-    /** Large enough that a pipelining client is read in one call, small enough to stay in the processor's cache. */
+    /** Large enough to read a pipelining client in one call, and small enough to stay in the CPU cache. */
     static final int RECEIVE_BYTES = 64 * 1024;
-    /** Enough for short requests. */
+    /** Read size when memory is low; sufficient for short requests. */
     private static final int SMALL_RECEIVE_BYTES = 8 * 1024;
-    /** How often connections are looked at that wait for memory. */
+    /** Interval between checks of connections that are waiting for memory. */
     private static final int LOOK_MILLIS = 10;
 
     private final SingleThreadEventLoop loop;
@@ -43,7 +43,9 @@ final class LoopRound implements Runnable, Executor {
     private boolean closing;
 
     /**
-     * @param inputRoom of this loop's connections
+     * Creates the state of one event loop.
+     *
+     * @param inputRoom the inbound buffer budget of this loop's connections
      */
     LoopRound(SingleThreadEventLoop loop, ConnectionHandler handler, InputRoom inputRoom) {
         this.loop = loop;
@@ -55,7 +57,7 @@ final class LoopRound implements Runnable, Executor {
                 inputRoom);
     }
 
-    /** Runs a task on this loop. Any thread. */
+    /** Runs a task on this event loop. Thread-safe. */
     @Override
     public void execute(Runnable task) {
         try {
@@ -69,17 +71,17 @@ final class LoopRound implements Runnable, Executor {
         return handler;
     }
 
-    /** Where this loop's connections read to; one buffer serves all, since what is not taken at once is copied out of it. */
+    /** Returns the receive buffer. All connections of the loop share it, because unconsumed bytes are copied out. */
     ReceiveBuffer receiveBuffer() {
         return receiveBuffer;
     }
 
-    /** Through which bytes on the heap go into a socket, one write after the other. */
+    /** Returns the shared buffer through which heap bytes are written to sockets. */
     SharedPiece piece() {
         return piece;
     }
 
-    /** Where the connections of this loop share the memory for requests that have arrived in part. */
+    /** Returns the budget for partially received requests. */
     InputRoom inputRoom() {
         return inputRoom;
     }
@@ -96,19 +98,19 @@ final class LoopRound implements Runnable, Executor {
         tellWhenEmpty();
     }
 
-    /** The pipeline got bytes: it will hear of the end of the batch. */
+    /** Records that the pipeline received bytes and must be notified when the batch ends. */
     void delivered() {
         delivered = true;
         schedule();
     }
 
-    /** The connection has something to do at the end of the round. It calls this once until then. */
+    /** Registers a connection that has work at the end of the cycle. Called at most once per connection and cycle. */
     void touched(NettyConnection connection) {
         touched.add(connection);
         schedule();
     }
 
-    /** Has a task run when the next round has begun. */
+    /** Runs a task in the next cycle. */
     void inNextRound(Runnable task) {
         next.add(task);
         schedule();
@@ -127,7 +129,7 @@ final class LoopRound implements Runnable, Executor {
             delivered = false;
             endBatch();
         }
-        // By index: ending one connection may touch another.
+        // Iterate by index, because processing one connection may add another to the list.
         for (int i = 0; i < touched.size(); i++) {
             endRoundOf(touched.get(i));
         }
@@ -149,7 +151,7 @@ final class LoopRound implements Runnable, Executor {
     private void look() {
         looks = false;
         inputRoom.look(RECEIVE_BYTES);
-        // Where those that are waited for are silent, no round may follow.
+        // Reschedule here: if the finishing connections are idle, no further cycle may run.
         lookSoon();
     }
 
@@ -157,7 +159,7 @@ final class LoopRound implements Runnable, Executor {
         try {
             connection.endRound();
         } catch (Throwable failure) {
-            // The round goes on for the others, and the next one must come.
+            // Continue with the other connections, and make sure that the next cycle is scheduled.
             connection.failed(failure);
         }
     }
@@ -166,15 +168,15 @@ final class LoopRound implements Runnable, Executor {
         try {
             handler.batchEnded();
         } catch (Throwable failure) {
-            // A bug of the pipeline, of no one connection: the replies that are ready shall leave all the same.
+            // A pipeline bug that is not tied to one connection. Still send the responses that are ready.
             LOG.error("The pipeline failed at the end of a batch", failure);
         }
     }
 
     /**
-     * Closes every connection after what was sent to it, and each one that still comes.
+     * Closes all current and future connections after their pending output is written.
      *
-     * @param whenEmpty is run once none is left
+     * @param whenEmpty runs once when no connection remains
      */
     void closeAll(Runnable whenEmpty) {
         this.whenEmpty = whenEmpty;
@@ -193,7 +195,7 @@ final class LoopRound implements Runnable, Executor {
         }
     }
 
-    /** Frees the receive buffer. The loop has ended. */
+    /** Releases the receive buffer. Call only after the event loop has stopped. */
     void release() {
         receiveBuffer.release();
     }

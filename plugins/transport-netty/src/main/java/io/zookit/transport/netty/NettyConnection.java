@@ -21,12 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection from its first byte to its end. The methods of {@link Connection} may be called by any thread; all others belong
- * to the connection's loop.
+ * One client connection. The methods of {@link Connection} are thread-safe; all others are used only by the
+ * connection's event loop.
  *
- * <p>How it ends: {@link #close} lets everything sent leave, then finishes our side and discards what still comes in until the
- * other side finishes too. Closing a socket with unread bytes would reset it, and a reset can overtake the last reply. A peer
- * that does not answer in time is cut off.
+ * <p>{@link #close} writes all pending output, shuts down the output side, and discards input until the peer closes
+ * too. Closing a socket with unread bytes would send a reset, which can overtake the last response. If the peer does
+ * not close in time, the connection is aborted.
  */
 final class NettyConnection implements Connection, ChannelFutureListener, InputRoom.Reader {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
@@ -39,19 +39,19 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
     private @Nullable Incoming incoming;
     private @Nullable ByteReceiver receiver;
     private @Nullable ScheduledFuture<?> cutOff;
-    /** {@code null} without TLS. */
+    /** The TLS state, or {@code null} on a plaintext connection. */
     private @Nullable TlsSide tls;
-    /** Set by the thread that closes; from then on nothing is sent or delivered. */
+    /** Set by the closing thread. Afterwards, no further bytes are accepted for sending or delivered. */
     private volatile boolean closing;
 
     private boolean reading = true;
     private long receivedBytes;
-    /** What {@link InputRoom} counts for it. */
+    /** Bytes charged to the {@link InputRoom} for this connection. */
     private int countedBytes;
 
     private boolean stoppedByReceiver;
     private boolean slowReader;
-    /** Whether the pipeline is to hear when most of what was sent is taken. */
+    /** Whether to notify the pipeline when pending output falls to the low watermark. */
     private boolean muchPending;
 
     private boolean inputEnded;
@@ -109,7 +109,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
 
     @Override
     public void resumeReading() {
-        // Always as a task of its own: it may be called from within received(), whose answer still stops the reading.
+        // Always run as a separate task: the caller may be inside received(), whose result would pause reading again.
         round.execute(this::resume);
     }
 
@@ -126,7 +126,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         }
     }
 
-    /** Asks the pipeline for the receiver. */
+    /** Registers the connection with the pipeline and obtains its receiver. */
     void open() {
         round.opened(this);
         try {
@@ -138,7 +138,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         }
     }
 
-    /** Bytes have arrived. They are the caller's. */
+    /** Handles received bytes. The caller keeps ownership of the buffer. */
     void arrived(ByteBuf input) {
         Incoming to = incoming;
         if (closing || to == null) {
@@ -159,17 +159,17 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         countLeft();
     }
 
-    /** The client speaks TLS: from now on everything takes that way. */
+    /** Switches the connection to TLS for all further traffic. */
     void byTls(TlsSide side) {
         tls = side;
     }
 
-    /** The handshake has said who the client is, before the first byte of it arrives. */
+    /** Stores the client certificates after the handshake, before the first application byte is delivered. */
     void identified(List<X509Certificate> certificates) {
         peer = new PeerFacts(peer.remoteAddress(), peer.localAddress(), certificates);
     }
 
-    /** What TLS keeps, or waits for, is not what it was. */
+    /** Called when the TLS layer's buffered bytes or waiting state have changed. */
     void belowChanged() {
         countLeft();
         touch();
@@ -206,15 +206,14 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         cut();
     }
 
-    /** The other side has finished; what it sent before was delivered or is kept. */
+    /** Called when the peer has closed its output. All earlier bytes have been delivered or are retained. */
     void inputEnded() {
-        // What has been delivered may be answered at the end of this round, and the answer shall leave: we close after
-        // that.
+        // Delivered requests may get a response at the end of this cycle, so close only after that.
         inputEnded = true;
         touch();
     }
 
-    /** Reading or writing failed, or there is a bug. */
+    /** Aborts the connection after an I/O error or an unexpected exception. */
     void failed(Throwable failure) {
         if (failure instanceof IOException) {
             LOG.debug("Connection from {} ended: {}", peer.remoteAddress(), failure.toString());
@@ -224,7 +223,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         cut();
     }
 
-    /** The channel is closed. */
+    /** Releases all resources after the channel has closed. */
     void gone() {
         if (gone) {
             return;
@@ -254,14 +253,14 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         }
     }
 
-    /** The transport closes: what was sent leaves, but the transport does not wait for the other side to finish. */
+    /** Closes the connection on transport shutdown: writes pending output, but does not wait for the peer to close. */
     void closeNow() {
         closing = true;
         lingers = false;
         touch();
     }
 
-    /** The end of a round in which this connection was touched. */
+    /** Writes pending output and updates the read state at the end of a cycle in which this connection had work. */
     void endRound() {
         touched = false;
         if (gone) {
@@ -287,7 +286,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         }
     }
 
-    /** Besides the reasons to pause, there has to be memory for the rest of a request that has begun to arrive. */
+    /** Returns whether reading may continue: it is not paused, and there is memory for any partial request. */
     private boolean mayRead() {
         InputRoom room = round.inputRoom();
         boolean waits = held() || (tls != null && tls.waits());
@@ -298,7 +297,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         return room.mayRead(this);
     }
 
-    /** A chunk was written, or dropped because the channel is closed. */
+    /** Called when a chunk has been written, or dropped because the channel is closed. */
     @Override
     public void operationComplete(ChannelFuture chunk) {
         outgoing.left((Outgoing.WrittenPromise) chunk);
@@ -388,14 +387,14 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
         }
     }
 
-    /** Takes the next step of closing. Called again whenever something has changed. */
+    /** Performs the next step of closing. Called again after every state change. */
     private void finish() {
         if (incoming != null) {
             incoming.release();
             countLeft();
         }
         boolean allWritten = outgoing.pendingBytes() == 0;
-        // Where nothing was ever sent, nothing can be lost: a client that is refused keeps no socket here.
+        // If nothing was ever sent, nothing can be lost, so a rejected client does not keep a socket open.
         if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
             cut();
             return;
@@ -407,14 +406,14 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
             outputEnded = true;
             DuplexChannel channel = (DuplexChannel) context.channel();
             if (tls == null) {
-                // Both sides have finished then, and the end of the other one closes the channel.
+                // With half-closure disabled, the end of the peer's input closes the channel.
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
                 var unused = channel.shutdownOutput();
             } else {
                 tls.endOutput(channel);
             }
         }
-        // What comes in now is discarded; its end is what we wait for.
+        // Keep reading to detect the peer's close. The data is discarded.
         read(true);
     }
 
@@ -424,7 +423,10 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
                 .schedule(() -> cutUnlessTaking(pending), settings.closeTimeoutMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** A peer that is slow, but takes what was sent, gets all of it; only the end of the transport does not wait so long. */
+    /**
+     * Aborts the connection unless the peer has made progress. A slow peer thus receives all output, except during
+     * transport shutdown.
+     */
     private void cutUnlessTaking(long pendingBefore) {
         if (lingers && outgoing.pendingBytes() < pendingBefore) {
             cutOffLater();
@@ -435,19 +437,19 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
 
     private void cut() {
         if (outgoing.pendingBytes() > 0 && context.channel().isActive()) {
-            // A reset: the peer must not take a part for the whole.
+            // Send a reset, so that the peer does not mistake truncated output for complete output.
             context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
         } else if (tls != null && !outputEnded) {
             tls.sayEnd();
         }
-        // From the first step on: those before the last one have nothing to add.
+        // Close from the first handler, which bypasses the close handling of the TLS handlers.
         ChannelHandlerContext first = context.pipeline().firstContext();
         if (first != null) {
             var unused = first.close();
         }
     }
 
-    /** For the log. */
+    /** Returns a description for log messages. */
     @Override
     public String toString() {
         Channel channel = context.channel();

@@ -8,18 +8,18 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What can be set.
+ * Settings of the Netty transport.
  *
- * @param threads number of event loops, at least 1
- * @param polling which system interface the loops wait with
- * @param tcpKeepAlive whether the system probes silent connections
- * @param writeHighBytes reading from a connection pauses while more than this waits to be written to it
- * @param writeLowBytes reading goes on when no more than this is left
- * @param partialRequestBytes connections wait while more than this is kept of requests that have arrived in part
- * @param closeTimeoutMillis how long a closing connection, or the whole transport, waits for the other end
- * @param portUnification whether the port of clients takes those by TLS too
- * @param certReload whether changed keys and certificates are taken up
- * @param firstByteMillis how long a client may be silent before it is known whether it speaks TLS
+ * @param threads the number of event loops, at least 1
+ * @param polling the I/O multiplexing mechanism
+ * @param tcpKeepAlive whether TCP keepalive is enabled
+ * @param writeHighBytes reading from a connection pauses while more than this many copied bytes are pending
+ * @param writeLowBytes reading resumes when at most this many copied bytes are pending
+ * @param partialRequestBytes the memory budget for partially received requests
+ * @param closeTimeoutMillis how long a closing connection, or the whole transport, waits for the peer
+ * @param portUnification whether the client port accepts both plaintext and TLS
+ * @param certReload whether changed keys and certificates are reloaded
+ * @param firstByteMillis how long to wait for a client's first byte, which shows whether it uses TLS
  */
 record NettySettings(
         int threads,
@@ -33,7 +33,7 @@ record NettySettings(
         boolean certReload,
         int firstByteMillis) {
     private static final long BYTES_MAX = 1L << 30;
-    /** Direct memory has the same limit as the heap, unless the JVM was told another. */
+    /** The default budget is a quarter of the heap size, which by default is also the limit for direct memory. */
     private static final int PARTIAL_REQUESTS_SHARE = 4;
 
     private static final String FIRST_BYTE = "ssl.handshakeDetectionTimeoutMillis";
@@ -89,13 +89,13 @@ record NettySettings(
     static final List<Setting> DECLARED =
             Stream.of(OWN, ServerTls.settings("ssl.")).flatMap(List::stream).toList();
 
-    /** How event loops wait for the network. */
+    /** The I/O multiplexing mechanism of the event loops. */
     enum Polling {
-        /** epoll where the system has it, else the JDK's selector. */
+        /** Uses epoll if it is available, otherwise the JDK selector. */
         AUTO,
-        /** epoll or failure. */
+        /** Requires epoll and fails if it is unavailable. */
         ON,
-        /** The JDK's selector. */
+        /** Uses the JDK selector. */
         OFF
     }
 

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transport. Its loops are made by the first call that needs them, so that tasks run before it listens; the first loop also
- * accepts.
+ * The Netty transport. The event loops are created on first use, so tasks can run before the transport listens. The
+ * first event loop also accepts connections.
  */
 final class NettyTransport implements Transport {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
@@ -33,9 +33,9 @@ final class NettyTransport implements Transport {
     private final ThreadFactory threads;
     private final Supplier<Encryption> encryptions;
     private volatile @Nullable EventLoops loops;
-    // Guarded by this, as all below.
+    // This field and all following ones are guarded by this.
     private Map<EventLoop, LoopRound> rounds = Map.of();
-    /** Also looked at by those who ask for numbers. */
+    /** Volatile because metrics read it without the lock. */
     private volatile @Nullable Encryption encryption;
 
     private @Nullable ListeningPort port;
@@ -44,7 +44,9 @@ final class NettyTransport implements Transport {
     private boolean closed;
 
     /**
-     * @param encryptions reads the keys for TLS, when that is needed
+     * Creates the transport.
+     *
+     * @param encryptions loads the TLS key material on first use
      */
     NettyTransport(NettySettings settings, ThreadFactory threads, Supplier<Encryption> encryptions) {
         this.settings = settings;
@@ -52,7 +54,7 @@ final class NettyTransport implements Transport {
         this.encryptions = encryptions;
     }
 
-    /** A number of what connections by TLS share; not a number while there are none. Any thread. */
+    /** Returns a TLS metric, or NaN if TLS is not initialized. Thread-safe. */
     double tells(ToDoubleFunction<Encryption> number) {
         Encryption shared = encryption;
         return shared == null ? Double.NaN : number.applyAsDouble(shared);
@@ -155,10 +157,10 @@ final class NettyTransport implements Transport {
                 .group(on.first(), on.group())
                 .channel(on.serverChannelType())
                 .option(ChannelOption.SO_REUSEADDR, true)
-                // Clients of the four-letter words finish their side before they read the answer.
+                // Clients of four-letter commands may close their output before they read the response.
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(initializer);
-        // Each option is a call to the system for each connection; Netty itself sends small answers without delay.
+        // Each option costs a system call per connection. Netty already enables TCP_NODELAY.
         if (settings.tcpKeepAlive()) {
             bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true);
         }
@@ -230,7 +232,7 @@ final class NettyTransport implements Transport {
 
     private void closeConnections() throws InterruptedException {
         CountDownLatch busy = new CountDownLatch(rounds.size());
-        // An accepted channel reaches its loop as a task before this one does.
+        // The registration task of an accepted channel reaches its event loop before this task.
         rounds.forEach((loop, round) -> loop.execute(() -> round.closeAll(busy::countDown)));
         if (!busy.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS)) {
             LOG.warn("Some connections did not close within {} ms and are cut off", settings.closeTimeoutMillis());

@@ -7,7 +7,7 @@ import io.zookit.spi.transport.TransportProvider;
 import io.zookit.tls.ServerTls;
 import java.util.List;
 
-/** Provides the transport {@code netty}. */
+/** Provides the {@code netty} transport plugin. */
 public final class NettyTransportProvider implements TransportProvider {
     /** Called by the service loader. */
     public NettyTransportProvider() {}

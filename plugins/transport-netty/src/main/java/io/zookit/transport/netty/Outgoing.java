@@ -10,8 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes on their way out of one connection. The loop's own sends need no lock; those of other threads are collected under one and
- * moved over by the loop. Whichever comes first leaves first: the loop moves what others have sent before it adds its own.
+ * The outbound queue of one connection. Sends from the event loop need no lock. Sends from other threads are collected
+ * under a lock and moved over by the event loop. Order is preserved, because the event loop moves those bytes before it
+ * appends its own.
  */
 final class Outgoing {
     private final AtomicLong copiedBytes = new AtomicLong();
@@ -19,7 +20,7 @@ final class Outgoing {
     private final SharedPiece.Share share = new SharedPiece.Share();
     private final ByteBufAllocator allocator;
     private final Chunks own;
-    /** Of other threads, made by the first of them; guarded by this object. */
+    /** Bytes from other threads. Created lazily and guarded by this. */
     private @Nullable Chunks foreign;
 
     private volatile boolean foreignWaits;
@@ -30,24 +31,24 @@ final class Outgoing {
         own = new Chunks(allocator);
     }
 
-    /** Bytes appended and not yet written or dropped. Any thread. */
+    /** Returns the number of bytes appended but not yet written or dropped. Thread-safe. */
     long pendingBytes() {
         return copiedBytes.get() + unchangingBytes.get();
     }
 
-    /** Those of them that take memory here. Any thread. */
+    /** Returns the number of pending bytes that were copied and so use memory of this connection. Thread-safe. */
     long copiedBytes() {
         return copiedBytes.get();
     }
 
-    /** Adds bytes. The loop's thread. */
+    /** Appends a copy of the bytes. Call only on the event loop. */
     void append(ByteBuffer bytes) {
         moveForeign();
         copiedBytes.addAndGet(bytes.remaining());
         own.append(bytes);
     }
 
-    /** Adds bytes that never change. The loop's thread. */
+    /** Appends immutable bytes without copying them. Call only on the event loop. */
     void appendUnchanging(ByteBuffer bytes) {
         moveForeign();
         unchangingBytes.addAndGet(bytes.remaining());
@@ -55,10 +56,10 @@ final class Outgoing {
     }
 
     /**
-     * Adds bytes. Any other thread.
+     * Appends bytes from a thread other than the event loop.
      *
-     * @param unchanging whether they never change
-     * @return whether the loop has to be told, that is for the first bytes since it last looked
+     * @param unchanging whether the bytes are immutable and need no copy
+     * @return whether the event loop must be woken, which is true for the first bytes since it last collected them
      */
     boolean appendForeign(ByteBuffer bytes, boolean unchanging) {
         synchronized (this) {
@@ -82,10 +83,10 @@ final class Outgoing {
     }
 
     /**
-     * Writes everything in order, with one flush. The loop's thread.
+     * Writes all chunks in order, with one flush. Call only on the event loop.
      *
-     * @param piece the loop's buffer for bytes on the heap
-     * @param written told when a chunk has been written or dropped
+     * @param piece the event loop's buffer for heap bytes
+     * @param written notified when a chunk has been written or dropped
      */
     void write(ChannelHandlerContext context, SharedPiece piece, NettyConnection written) {
         moveForeign();
@@ -101,14 +102,17 @@ final class Outgoing {
         }
     }
 
-    /** The first chunk, now the caller's, or {@code null} when there is none. The loop's thread. */
+    /**
+     * Removes and returns the first chunk, or {@code null} if there is none. The caller takes ownership. Call only on
+     * the event loop.
+     */
     @Nullable
     ByteBuf next() {
         moveForeign();
         return own.poll();
     }
 
-    /** A chunk has left, one way or the other. */
+    /** Updates the counters after a chunk has been written or dropped. */
     void left(WrittenPromise chunk) {
         if (chunk.region != null) {
             unchangingLeft(chunk.region.rest());
@@ -119,17 +123,17 @@ final class Outgoing {
         }
     }
 
-    /** What this connection has written in the loop's round. */
+    /** Returns this connection's use of its write quota in the current cycle. */
     SharedPiece.Share share() {
         return share;
     }
 
-    /** A piece of what never changes has left. */
+    /** Updates the counter after immutable bytes have been written or dropped. */
     void unchangingLeft(int length) {
         unchangingBytes.addAndGet(-length);
     }
 
-    /** Drops everything, now and later. The loop's thread. */
+    /** Discards pending output and ignores later sends from other threads. Call only on the event loop. */
     void release() {
         synchronized (this) {
             released = true;
@@ -154,11 +158,11 @@ final class Outgoing {
         }
     }
 
-    /** Remembers how much a write carried. */
+    /** A write promise that records the size of its chunk. */
     static final class WrittenPromise extends DefaultChannelPromise {
         private final int bytes;
         private final boolean unchanging;
-        /** Counts its bytes itself; {@code null} for a chunk that leaves as a whole. */
+        /** The region, which tracks its own progress; {@code null} for a chunk that is counted as a whole. */
         private final @Nullable UnchangingRegion region;
 
         WrittenPromise(

@@ -7,10 +7,10 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
 
 /**
- * Lends one buffer to all connections of an event loop, one read at a time, so that a silent connection owns none. A connection
- * reads once per round, which keeps the loop fair; what is left in the socket is reported again in the next round.
+ * Lends one buffer to all connections of an event loop, one read at a time, so that an idle connection holds no buffer.
+ * For fairness each connection reads once per cycle; data left in the socket is reported again in the next cycle.
  *
- * <p>Fit only for a channel whose first handler is done with the buffer when its call returns.
+ * <p>The first handler of the channel must be finished with the buffer when it returns.
  */
 final class ReceiveBuffer implements RecvByteBufAllocator, RecvByteBufAllocator.ExtendedHandle {
     private final ByteBuf buffer;
@@ -20,8 +20,10 @@ final class ReceiveBuffer implements RecvByteBufAllocator, RecvByteBufAllocator.
     private int attemptedBytesRead;
 
     /**
-     * @param buffer what a read may bring
-     * @param smallBuffer what it may bring while there is little memory for what has to stay
+     * Creates the allocator.
+     *
+     * @param buffer the buffer for normal reads
+     * @param smallBuffer the buffer for reads while the budget for partial requests is nearly exhausted
      */
     ReceiveBuffer(ByteBuf buffer, ByteBuf smallBuffer, InputRoom room) {
         this.buffer = buffer;
@@ -29,7 +31,7 @@ final class ReceiveBuffer implements RecvByteBufAllocator, RecvByteBufAllocator.
         this.room = room;
     }
 
-    /** Frees both buffers. The loop has ended. */
+    /** Releases both buffers. Call only after the event loop has stopped. */
     void release() {
         buffer.release(buffer.refCnt());
         smallBuffer.release(smallBuffer.refCnt());

@@ -13,21 +13,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first step of a channel that may carry TLS. The first byte says whether it does; then Netty's handler for TLS takes its place behind this
- * step, and gets one whole record at a time, while no part of the handshake is being worked on elsewhere. So that handler never has to keep
- * anything, and what has arrived of a record, or before a handshake can go on, is kept and counted as requests in part are. Used by the
- * channel's loop.
+ * Detects TLS and frames TLS records; the first handler of a channel that may use TLS.
+ *
+ * <p>If the first byte starts a handshake, Netty's TLS handler is added after this one. It receives one complete record
+ * at a time, and none while a handshake task is running, so it never has to buffer input. Partial and waiting records
+ * are retained here and charged to the budget for partial requests.
+ *
+ * <p>Not thread-safe; used only by the channel's event loop.
  */
 final class RecordGate extends ChannelDuplexHandler {
     private static final int HEADER_BYTES = 5;
-    /** The kinds of records, in their first byte. */
+    /** TLS content types, stored in the first byte of a record. */
     private static final int FIRST_KIND = 20;
 
     private static final int HANDSHAKE = 22;
     private static final int LAST_KIND = 23;
-    /** The second byte is the same in all versions. */
+    /** The second byte of a record, which is the same in all TLS versions. */
     private static final int MAJOR_VERSION = 3;
-    /** What an encrypted record may have at most (RFC 5246). */
+    /** Maximum length of an encrypted record (RFC 5246). */
     private static final int RECORD_BYTES_MAX = 16 * 1024 + 2048;
 
     private final Encryption encryption;
@@ -38,14 +41,16 @@ final class RecordGate extends ChannelDuplexHandler {
     private @Nullable Incoming records;
     private @Nullable TlsSide side;
     private @Nullable SslHandler tls;
-    /** Parts of the handshake that are being worked on elsewhere. */
+    /** Number of handshake tasks that are running on other threads. */
     private int tasks;
 
     private @Nullable Object inputEnd;
 
     /**
-     * @param takesPlain whether a client may also do without TLS
-     * @param connection the last step of the channel
+     * Creates the handler for one channel.
+     *
+     * @param takesPlain whether plaintext connections are also accepted
+     * @param connection the last handler of the channel
      */
     RecordGate(Encryption encryption, boolean takesPlain, ConnectionChannelHandler connection) {
         this.encryption = encryption;
@@ -70,7 +75,10 @@ final class RecordGate extends ChannelDuplexHandler {
         active.fireChannelActive();
     }
 
-    /** Who says nothing on a port for both kinds is taken for a client without TLS, which has the time that clients have. */
+    /**
+     * Handles the first-byte timeout. A TLS-only port closes the connection. On a unified port it stays open and is
+     * subject to the same timeouts as a plaintext connection.
+     */
     private void wasSilent() {
         silence = null;
         NettyConnection silent = connection.connection();
@@ -129,7 +137,7 @@ final class RecordGate extends ChannelDuplexHandler {
         to.byTls(side);
     }
 
-    /** Takes whole records, and leaves the rest. */
+    /** Consumes complete records and leaves the remaining bytes. */
     private final class Records implements ByteReceiver {
         @Override
         public boolean received(ByteBuffer bytes) {
@@ -178,7 +186,7 @@ final class RecordGate extends ChannelDuplexHandler {
         context.fireChannelRead(record);
     }
 
-    /** Netty's handler has a part of the handshake that takes its time: signatures, and certificates to check. */
+    /** Runs a slow handshake task, such as signing or certificate validation, on the TLS thread pool. */
     private void runElsewhere(Runnable task) {
         ChannelHandlerContext here = context;
         if (here == null) {
@@ -186,7 +194,7 @@ final class RecordGate extends ChannelDuplexHandler {
         }
         encryption.execute(() -> {
             try {
-                // It comes back to the loop by a task of its own, which is there before ours.
+                // The task submits its own continuation to the event loop, which runs before the one below.
                 task.run();
             } finally {
                 here.executor().execute(this::wasDone);
@@ -217,7 +225,7 @@ final class RecordGate extends ChannelDuplexHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext told, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            // What was sent before is still to be delivered.
+            // Hold the event until the bytes received before it have been delivered.
             inputEnd = event;
             passEnd();
         } else {
@@ -233,7 +241,7 @@ final class RecordGate extends ChannelDuplexHandler {
         }
     }
 
-    /** Netty's handler asks for more by itself; whether a connection is read is the connection's to say. */
+    /** Ignores read requests from Netty's TLS handler while the connection has paused reading. */
     @Override
     public void read(ChannelHandlerContext asked) {
         if (asked.channel().config().isAutoRead()) {
@@ -241,7 +249,7 @@ final class RecordGate extends ChannelDuplexHandler {
         }
     }
 
-    /** Netty's handler closes after a failure. The connection does it so that the client hears the reason. */
+    /** Turns a close by Netty's TLS handler into a graceful close, so that the client receives the TLS alert. */
     @Override
     public void close(ChannelHandlerContext asked, ChannelPromise promise) {
         NettyConnection to = connection.connection();

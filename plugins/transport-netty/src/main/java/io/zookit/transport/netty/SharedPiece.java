@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * The direct buffer through which bytes on the heap go into the sockets of an event loop, one piece after the other. In each round a
- * connection gets its share and no more: thousands of long answers leave side by side, and what is short does not wait for them. Used by the
- * loop's thread only.
+ * The shared direct buffer through which an event loop writes heap bytes to its sockets, one piece at a time. Each
+ * connection has a write quota per cycle, so thousands of large responses progress together and small responses do not
+ * wait for them. Not thread-safe; used only by the event loop.
  */
 final class SharedPiece {
     private static final int PIECE_BYTES = 64 * 1024;
-    /** What one round writes, unless there are so many connections that the smallest shares are more: some milliseconds of work. */
+    /** Bytes written per cycle, a few milliseconds of work. Exceeded only if the minimum quotas add up to more. */
     private static final int ROUND_BYTES = 8 << 20;
 
     private static final int SHARE_BYTES_MIN = 8 * 1024;
@@ -23,34 +23,36 @@ final class SharedPiece {
     private int regions;
 
     /**
-     * @param used is run whenever something was written, so that {@link #nextRound} follows
+     * Creates the buffer.
+     *
+     * @param used runs on every write and must schedule a call of {@link #nextRound}
      */
     SharedPiece(Runnable used) {
         this.used = used;
     }
 
-    /** Every connection may write its share again. */
+    /** Resets the quotas of all connections. */
     void nextRound() {
         round++;
     }
 
-    /** There is one region more, or one less, that has not left. */
+    /** Adjusts the number of regions that are not yet completely written. */
     void count(int more) {
         regions += more;
     }
 
-    /** What a connection has written of its share. */
+    /** The part of its quota that a connection has used in a cycle. */
     static final class Share {
         private long round = -1;
         private int written;
     }
 
     /**
-     * Writes the beginning of what is in an array.
+     * Writes the next piece of a heap buffer.
      *
-     * @param source from position to limit; stays as it is
-     * @param from how much of it to leave out
-     * @return how many bytes were written, 0 when the socket takes no more or the share is used up
+     * @param source the bytes, from position to limit; not modified
+     * @param from the number of bytes to skip
+     * @return the number of bytes written; 0 if the socket is full or the quota is used up
      */
     int write(ByteBuffer source, int from, Share share, WritableByteChannel target) throws IOException {
         int length = Math.min(Math.min(buffer.capacity(), source.remaining() - from), left(share));
@@ -65,7 +67,7 @@ final class SharedPiece {
         return written;
     }
 
-    /** What a connection may still write in this round. */
+    /** Returns the remaining quota of a connection in this cycle. */
     private int left(Share share) {
         if (share.round != round) {
             share.round = round;
@@ -75,9 +77,9 @@ final class SharedPiece {
     }
 
     /**
-     * Takes from the share of a connection that writes by itself.
+     * Charges the quota of a connection that writes without this buffer.
      *
-     * @return how much of what it wants it may write; 0 or less when the share is used up
+     * @return the number of bytes that it may write; 0 or less if the quota is used up
      */
     int take(Share share, int wanted) {
         int length = Math.min(wanted, left(share));

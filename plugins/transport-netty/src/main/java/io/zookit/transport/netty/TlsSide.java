@@ -9,15 +9,15 @@ import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connection by TLS has besides the others: a way out on which bytes are encrypted, and bytes on their way in that are not decrypted.
- * Used by the connection's loop only.
+ * The TLS state of a connection: the encrypting write path and the count of inbound bytes that are not yet decrypted.
+ * Not thread-safe; used only by the connection's event loop.
  *
- * <p>Encrypted bytes are a copy for one client alone, and the engine takes a whole record's room for the shortest reply. So the next part is
- * encrypted when the socket has taken the one before: a client that does not read costs one part, and all others stay as short, and as shared,
- * as they are without TLS.
+ * <p>Encryption makes a private copy for each client, and the engine allocates a full record even for the shortest
+ * response. The next part is therefore encrypted only after the socket has accepted the previous one. A client that
+ * does not read costs one encrypted part; its remaining output stays as compact and as shared as without TLS.
  */
 final class TlsSide {
-    /** What one record holds. */
+    /** Maximum plaintext size of one record. */
     private static final int PART_BYTES = 16 * 1024;
 
     private final SslHandler handler;
@@ -32,10 +32,10 @@ final class TlsSide {
     }
 
     /**
-     * Tells what is below the connection.
+     * Updates the inbound state.
      *
-     * @param keptBytes of records that have arrived and are not decrypted
-     * @param waits whether a handshake has to go on before more is read
+     * @param keptBytes the memory used by records that have arrived but are not yet decrypted
+     * @param waits whether reading must wait for a handshake task
      */
     void keeps(int keptBytes, boolean waits) {
         this.keptBytes = keptBytes;
@@ -50,16 +50,16 @@ final class TlsSide {
         return waits;
     }
 
-    /** Whether a write that ends now is one of a call of {@link #write}, which goes on by itself. */
+    /** Returns whether a call of {@link #write} is in progress. That call continues by itself when a part completes. */
     boolean isWriting() {
         return writing;
     }
 
     /**
-     * Writes what is there, as far as the socket takes it.
+     * Writes as much pending output as the socket accepts.
      *
-     * @param written told when a part was written or dropped
-     * @return false when it is to be called again in the next round, because others have their turn
+     * @param written notified when a part has been written or dropped
+     * @return false if the quota is used up and the call must be repeated in the next cycle
      */
     boolean write(ChannelHandlerContext context, Outgoing outgoing, SharedPiece piece, ChannelFutureListener written) {
         writing = true;
@@ -98,19 +98,19 @@ final class TlsSide {
                 new Outgoing.WrittenPromise(context, part.readableBytes(), unchanging, null).addListener(written));
     }
 
-    /** Says that nothing more comes, by TLS, whose end cannot be forged, and then by the socket. */
+    /** Sends the TLS close notification, which cannot be forged, and then shuts down the socket's output. */
     void endOutput(DuplexChannel channel) {
         var unused = handler.closeOutbound().addListener(said -> {
             var unusedEnd = channel.shutdownOutput();
         });
     }
 
-    /** Says the same to a connection that closes right after. */
+    /** Sends the TLS close notification on a connection that is about to be closed. */
     void sayEnd() {
         var unused = handler.closeOutbound();
     }
 
-    /** Drops what was begun. */
+    /** Releases the partially written region, if there is one. */
     void release() {
         if (region != null) {
             region.release();

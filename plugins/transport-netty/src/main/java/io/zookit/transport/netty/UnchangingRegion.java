@@ -10,9 +10,9 @@ import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes on the heap that never change, on their way into a socket. Netty would copy them as a whole to direct memory for each connection,
- * and keep the copy for as long as the client does not read. As a region they go piece by piece through one direct buffer that serves the
- * whole loop. Used by the connection's loop only.
+ * Immutable heap bytes that are being written to a socket. Netty would copy a heap buffer completely to direct memory
+ * for each connection and hold the copy until the client reads it. As a file region, the bytes instead pass in pieces
+ * through the event loop's shared direct buffer. Not thread-safe; used only by the connection's event loop.
  */
 final class UnchangingRegion extends AbstractReferenceCounted implements FileRegion {
     private final ByteBuffer source;
@@ -21,9 +21,11 @@ final class UnchangingRegion extends AbstractReferenceCounted implements FileReg
     private int transferred;
 
     /**
-     * @param source from position to limit
-     * @param piece the loop's buffer
-     * @param outgoing hears of every piece that has left
+     * Creates a region.
+     *
+     * @param source the bytes, from position to limit
+     * @param piece the event loop's shared buffer
+     * @param outgoing notified of every piece written
      */
     UnchangingRegion(ByteBuffer source, SharedPiece piece, Outgoing outgoing) {
         this.source = source;
@@ -53,7 +55,7 @@ final class UnchangingRegion extends AbstractReferenceCounted implements FileReg
         return source.remaining();
     }
 
-    /** Bytes that have not left. */
+    /** Returns the number of bytes not yet transferred. */
     int rest() {
         return source.remaining() - transferred;
     }
@@ -63,7 +65,7 @@ final class UnchangingRegion extends AbstractReferenceCounted implements FileReg
         if (rest() == 0) {
             return 0;
         }
-        // Netty takes 0 for a full socket, and comes again when the system says that it can be written to.
+        // Netty treats 0 as a full socket and calls again when the socket is writable.
         int written = piece.write(source, Math.toIntExact(position), outgoing.share(), target);
         transferred += written;
         outgoing.unchangingLeft(written);
@@ -71,9 +73,10 @@ final class UnchangingRegion extends AbstractReferenceCounted implements FileReg
     }
 
     /**
-     * The next part, in the memory it has, for a step that cannot take a region. It counts as not left until its write has ended.
+     * Returns the next part without copying it, for a handler that does not accept regions. The part remains pending
+     * until its write completes.
      *
-     * @return {@code null} when the connection has written its share of this round
+     * @return the part, or {@code null} if the connection has used up its quota for this cycle
      */
     @Nullable
     ByteBuf nextPart(int bytesMax) {
@@ -110,7 +113,7 @@ final class UnchangingRegion extends AbstractReferenceCounted implements FileReg
 
     @Override
     protected void deallocate() {
-        // The array is the collector's.
+        // The array itself is garbage collected.
         piece.count(-1);
     }
 }
