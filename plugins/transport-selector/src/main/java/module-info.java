@@ -1,4 +1,4 @@
-/** The plugin {@code selector}: carries bytes between clients and the pipeline, with nothing but the JDK. */
+/** The {@code selector} transport plugin, which moves bytes between clients and the pipeline using only the JDK. */
 module io.zookit.transport.selector {
     requires io.zookit.model;
     requires io.zookit.spi;

@@ -22,41 +22,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection from its first byte to its end. The methods of {@link Connection} may be called by any thread; all others belong to the
- * loop.
+ * One client connection. The methods of {@link Connection} are thread-safe; all others are used only by the selector
+ * thread.
  *
- * <p>How it ends: {@link #close} lets everything sent leave, then finishes our side and discards what still comes in until the other side
- * finishes too. Closing a socket with unread bytes would reset it, and a reset can overtake the last reply. A peer that does not answer in
- * time is cut off.
+ * <p>{@link #close} writes all pending output, shuts down the output side, and discards input until the peer closes
+ * too. Closing a socket with unread bytes would send a reset, which can overtake the last response. If the peer does
+ * not close in time, the connection is aborted.
  */
 final class SelectorConnection implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(SelectorConnection.class);
 
-    /** Reading pauses while more than this waits to be written. */
+    /** Reading pauses while more than this many copied bytes are pending. */
     private static final long WRITE_HIGH_BYTES = 256 * 1024;
-    /** Reading goes on when no more than this is left. */
+    /** Reading resumes when at most this many copied bytes are pending. */
     private static final long WRITE_LOW_BYTES = 64 * 1024;
-    /** As many as one call to the system takes well. */
+    /** Maximum number of buffers in one gathering write. */
     private static final int GATHERED_MAX = 64;
-    /** In one call: the JDK copies what it writes to a buffer of that size, and keeps the buffer. */
+    /** Maximum size of one write. The JDK copies the data to a direct buffer of that size and caches the buffer. */
     private static final int WRITTEN_BYTES_MAX = 64 * 1024;
-    /** Then others have their turn. */
+    /** Maximum number of writes per cycle, for fairness between connections. */
     private static final int CALLS_PER_ROUND = 16;
 
     private final SelectorLoop loop;
     private final SocketChannel channel;
     private final SelectionKey key;
     private final PeerFacts peer;
-    /** What was sent and is not written; guarded by itself, as is every change of the two counters. */
+    /** Pending output. Its monitor guards the queue and every update of the two counters. */
     private final ArrayDeque<Sent> outgoing = new ArrayDeque<>();
 
     private volatile long pendingBytes;
-    /** Those of them that are copies. */
+    /** The number of pending bytes that were copied. */
     private long copiedBytes;
-    /** Set by the thread that closes; from then on nothing is sent or delivered. */
+    /** Set by the closing thread. Afterwards, no further bytes are accepted for sending or delivered. */
     private volatile boolean closing;
 
-    /** What the receiver has not taken yet. */
+    /** Received bytes that the receiver has not consumed yet. */
     private @Nullable ByteBuffer left;
 
     private @Nullable ByteReceiver receiver;
@@ -65,7 +65,7 @@ final class SelectorConnection implements Connection {
     private boolean touched;
     private boolean stoppedByReceiver;
     private boolean slowReader;
-    /** Whether the pipeline is to hear when most of what was sent is taken. */
+    /** Whether to notify the pipeline when pending output falls to the low watermark. */
     private boolean muchPending;
 
     private boolean inputEnded;
@@ -74,7 +74,7 @@ final class SelectorConnection implements Connection {
     private boolean lingers = true;
     private boolean gone;
 
-    /** Bytes on their way out, and whether they were copied for that. */
+    /** A pending output buffer, and whether it is a copy. */
     private record Sent(ByteBuffer bytes, boolean copied) {}
 
     private SelectorConnection(SelectorLoop loop, SocketChannel channel, SelectionKey key, PeerFacts peer) {
@@ -85,9 +85,9 @@ final class SelectorConnection implements Connection {
     }
 
     /**
-     * Takes a channel over, and has it read.
+     * Configures an accepted channel and registers it for reading.
      *
-     * @throws IOException when the other side is gone
+     * @throws IOException if the peer has already disconnected
      */
     static SelectorConnection of(SocketChannel channel, Selector selector, SelectorLoop loop) throws IOException {
         SocketAddress remote = channel.getRemoteAddress();
@@ -104,7 +104,7 @@ final class SelectorConnection implements Connection {
         return made;
     }
 
-    /** Asks the pipeline for the receiver. */
+    /** Registers the connection with the pipeline and obtains its receiver. */
     void open(ConnectionHandler handler) {
         try {
             receiver = handler.opened(this);
@@ -150,7 +150,7 @@ final class SelectorConnection implements Connection {
 
     @Override
     public void resumeReading() {
-        // Always as a task of its own: it may be called from within received(), whose answer still stops the reading.
+        // Always run as a separate task: the caller may be inside received(), whose result would pause reading again.
         loop.execute(() -> {
             stoppedByReceiver = false;
             offerLeft();
@@ -165,7 +165,7 @@ final class SelectorConnection implements Connection {
         }
     }
 
-    /** The transport closes: what was sent leaves, but the transport does not wait for the other side to finish. */
+    /** Closes the connection on transport shutdown: writes pending output, but does not wait for the peer to close. */
     void closeNow() {
         closing = true;
         lingers = false;
@@ -188,9 +188,9 @@ final class SelectorConnection implements Connection {
     }
 
     /**
-     * The socket can be read or written to.
+     * Handles a readable or writable socket.
      *
-     * @param input room for what is read, for the time of the call
+     * @param input the read buffer, valid only during this call
      */
     void ready(ByteBuffer input) {
         touch();
@@ -234,7 +234,7 @@ final class SelectorConnection implements Connection {
         loop.keeps(keptBytes() - before);
     }
 
-    /** The memory behind what the receiver has not taken yet. */
+    /** Returns the capacity of the buffer that holds the unconsumed bytes. */
     int keptBytes() {
         return left == null ? 0 : left.capacity();
     }
@@ -260,7 +260,7 @@ final class SelectorConnection implements Connection {
         return stoppedByReceiver || slowReader;
     }
 
-    /** The end of a round in which this connection was touched. */
+    /** Writes pending output and updates the interest set at the end of a cycle in which this connection had work. */
     void endRound() {
         touched = false;
         try {
@@ -357,17 +357,17 @@ final class SelectorConnection implements Connection {
             finish();
         }
         if (!gone) {
-            // While it ends, what comes in is discarded; its end is what we wait for.
+            // While closing, keep reading to detect the peer's close. The data is discarded.
             boolean reads = !inputEnded && (closing || !held());
             key.interestOps((reads ? SelectionKey.OP_READ : 0) | (pendingBytes > 0 ? SelectionKey.OP_WRITE : 0));
         }
     }
 
-    /** Takes the next step of closing. Called again whenever something has changed. */
+    /** Performs the next step of closing. Called again after every state change. */
     private void finish() throws IOException {
         keep(null);
         boolean allWritten = pendingBytes == 0;
-        // Where nothing was ever sent, nothing can be lost: a client that is refused keeps no socket here.
+        // If nothing was ever sent, nothing can be lost, so a rejected client does not keep a socket open.
         if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
             cut();
             return;
@@ -390,7 +390,7 @@ final class SelectorConnection implements Connection {
         }
     }
 
-    /** Closes the socket, whatever has not been written. */
+    /** Closes the socket immediately and discards pending output. */
     void cut() {
         if (gone) {
             return;
@@ -408,7 +408,7 @@ final class SelectorConnection implements Connection {
         loop.gone(this);
         try {
             if (!complete) {
-                // A reset: the peer must not take a part for the whole.
+                // Send a reset, so that the peer does not mistake truncated output for complete output.
                 channel.setOption(StandardSocketOptions.SO_LINGER, 0);
             }
             channel.close();

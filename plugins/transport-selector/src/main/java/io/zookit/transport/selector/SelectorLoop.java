@@ -26,20 +26,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread of a transport: it accepts, reads, runs tasks, tells the pipeline that the batch is over, and writes to each connection
- * that was touched. Its methods belong to that thread but for {@link #execute}, {@link #listen} and {@link #close}.
+ * The transport's only thread. In each cycle it accepts connections, reads, runs tasks, notifies the request pipeline
+ * that the batch has ended, and writes to each connection with pending output. Methods are used only by that thread
+ * unless noted otherwise.
  */
 final class SelectorLoop implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SelectorLoop.class);
 
-    /** Large enough that a pipelining client is read in one call. */
+    /** Large enough to read a pipelining client in one call. */
     private static final int RECEIVE_BYTES = 64 * 1024;
-    /** How exactly the time limits of closing connections are kept. */
+    /** Resolution of the close timeout and of the accept pause. */
     private static final long LOOK_MILLIS = 20;
-    /** For how long no connection is accepted when the system refuses, which it does when there are too many open files. */
+    /** Pause after a failed accept, which happens when file descriptors run out. */
     private static final long ACCEPT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How often that is said in the log. */
+    /** Minimum interval between log messages about failed accepts. */
     private static final long REFUSAL_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final SelectorSettings settings;
@@ -48,12 +49,12 @@ final class SelectorLoop implements Executor {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final ByteBuffer receiveBuffer = ByteBuffer.allocateDirect(RECEIVE_BYTES);
     private final Set<SelectorConnection> connections = new HashSet<>();
-    /** Those of the connections that are about to end, and have a time limit for it. */
+    /** Connections that are closing and have a deadline. */
     private final Set<SelectorConnection> ending = new HashSet<>();
 
     private final List<SelectorConnection> touched = new ArrayList<>();
     private @Nullable Listening listening;
-    /** What all connections keep of requests. */
+    /** Unconsumed request bytes of all connections. */
     private long keptBytes;
 
     private long acceptAgainNanos;
@@ -64,7 +65,7 @@ final class SelectorLoop implements Executor {
     private boolean toldToClose;
     private volatile boolean closing;
 
-    /** Where connections come from, and who gets them. */
+    /** The listening socket and the handler for its connections. */
     private record Listening(SelectionKey key, ServerSocketChannel server, ConnectionHandler handler) {}
 
     private SelectorLoop(SelectorSettings settings, Selector selector, ThreadFactory threads) {
@@ -76,7 +77,7 @@ final class SelectorLoop implements Executor {
     /**
      * Starts the thread.
      *
-     * @throws TransportException when the system has no selector left
+     * @throws TransportException if no selector can be opened
      */
     static SelectorLoop start(SelectorSettings settings, ThreadFactory threads) {
         try {
@@ -88,7 +89,7 @@ final class SelectorLoop implements Executor {
         }
     }
 
-    /** Runs a task in one of the next rounds. Any thread. After {@link #close} nothing happens. */
+    /** Runs a task in a later cycle, or ignores it after {@link #close}. Thread-safe. */
     @Override
     public void execute(Runnable task) {
         if (closing) {
@@ -100,7 +101,7 @@ final class SelectorLoop implements Executor {
         }
     }
 
-    /** Begins to accept. Any thread, once. */
+    /** Starts accepting connections. Call once, from any thread. */
     void listen(ServerSocketChannel server, ConnectionHandler handler) {
         execute(() -> accept(server, handler));
     }
@@ -114,13 +115,16 @@ final class SelectorLoop implements Executor {
         }
     }
 
-    /** Accepts no connection any more, and returns when the system has the port back. Any other thread, while the loop runs. */
+    /**
+     * Stops accepting connections and waits until the port is released. Call from another thread while the loop is
+     * running.
+     */
     void stopListening() {
         CountDownLatch free = new CountDownLatch(1);
         execute(() -> {
             try {
                 stopAccepting();
-                // The selector lets go of a closed socket when it looks next.
+                // The selector releases a closed socket only at its next select.
                 selector.selectNow(this::ready);
             } catch (IOException nothingToLose) {
                 LOG.debug("Could not close the listening socket", nothingToLose);
@@ -135,7 +139,7 @@ final class SelectorLoop implements Executor {
         }
     }
 
-    /** Accepts from another socket what went to the one before. Any thread. */
+    /** Resumes accepting on another socket, with the same handler. Thread-safe. */
     void listenAgain(ServerSocketChannel server) {
         execute(() -> {
             if (listening != null) {
@@ -144,7 +148,7 @@ final class SelectorLoop implements Executor {
         });
     }
 
-    /** Closes everything and ends the thread. Any other thread. */
+    /** Closes all sockets and stops the thread. Call from another thread. */
     void close() {
         Check.state(!isOnThread(), "A transport cannot be closed by its own thread, which would wait for itself");
         closing = true;
@@ -169,27 +173,27 @@ final class SelectorLoop implements Executor {
         return settings;
     }
 
-    /** The pipeline got bytes: it will hear of the end of the batch. */
+    /** Records that the pipeline received bytes and must be notified when the batch ends. */
     void delivered() {
         delivered = true;
     }
 
-    /** The connection has something to do at the end of the round. It calls this once until then. */
+    /** Registers a connection that has work at the end of the cycle. Called at most once per connection and cycle. */
     void touched(SelectorConnection connection) {
         touched.add(connection);
     }
 
-    /** The connection has a time limit from now on. */
+    /** Starts enforcing the close deadline of a connection. */
     void ends(SelectorConnection connection) {
         ending.add(connection);
     }
 
-    /** A connection keeps more of its requests, or less when negative. */
+    /** Adjusts the total of unconsumed request bytes; the argument may be negative. */
     void keeps(int moreBytes) {
         keptBytes += moreBytes;
     }
 
-    /** Closes the connections that keep most, so that clients with short requests go on. */
+    /** Enforces the budget by closing the connections that retain the most, so that short requests are still served. */
     private void boundKeptBytes() {
         while (keptBytes > settings.partialRequestBytes()) {
             SelectorConnection largest =
@@ -224,10 +228,11 @@ final class SelectorLoop implements Executor {
         if (delivered || !touched.isEmpty() || !tasks.isEmpty()) {
             selector.selectNow(this::ready);
         } else {
-            // The selector takes 0 for no limit.
+            // A timeout of 0 blocks indefinitely.
             selector.select(this::ready, ending.isEmpty() && !acceptPauses ? 0 : LOOK_MILLIS);
         }
-        // Before the tasks: whatever was given before the end came is still done, above all the beginning.
+        // Read the flag before running tasks, so that every task submitted before close still runs, in particular the
+        // one that starts listening.
         boolean told = closing;
         runTasks();
         if (told && !toldToClose) {
@@ -239,7 +244,7 @@ final class SelectorLoop implements Executor {
             delivered = false;
             endBatch();
         }
-        // By index: ending the round of one connection may touch another.
+        // Iterate by index, because processing one connection may add another to the list.
         for (int i = 0; i < touched.size(); i++) {
             touched.get(i).endRound();
         }
@@ -248,7 +253,7 @@ final class SelectorLoop implements Executor {
     }
 
     private void runTasks() {
-        // Those that come meanwhile are for the next round.
+        // Tasks submitted during this loop run in the next cycle.
         for (int left = tasks.size(); left > 0; left--) {
             Runnable task = tasks.poll();
             if (task == null) {
@@ -268,7 +273,7 @@ final class SelectorLoop implements Executor {
                 listening.handler().batchEnded();
             }
         } catch (RuntimeException | Error failure) {
-            // A bug of the pipeline, of no one connection: the replies that are ready shall leave all the same.
+            // A pipeline bug that is not tied to one connection. Still send the responses that are ready.
             LOG.error("The pipeline failed at the end of a batch", failure);
         }
     }
@@ -317,7 +322,7 @@ final class SelectorLoop implements Executor {
         try {
             connection = SelectorConnection.of(channel, selector, this);
         } catch (IOException gone) {
-            // The other side was gone before we looked: there is no client to serve.
+            // The peer has already disconnected.
             channel.close();
             return;
         }
@@ -333,7 +338,7 @@ final class SelectorLoop implements Executor {
     }
 
     private void letGo() {
-        // After a failure, too, no thread may wait for a task.
+        // Stop accepting tasks after a failure too, because nothing would run them.
         closing = true;
         List.copyOf(connections).forEach(SelectorConnection::cut);
         try {

@@ -5,11 +5,12 @@ import io.zookit.spi.Settings;
 import java.util.List;
 
 /**
- * What can be set.
+ * Settings of the selector transport.
  *
- * @param tcpKeepAlive whether the system probes silent connections
- * @param closeTimeoutMillis how long a closing connection, or the whole transport, waits for the other end
- * @param partialRequestBytes what all connections together may keep of requests that the pipeline has not taken
+ * @param tcpKeepAlive whether TCP keepalive is enabled
+ * @param closeTimeoutMillis how long a closing connection, or the whole transport, waits for the peer
+ * @param partialRequestBytes the memory budget, across all connections, for request bytes that the pipeline has not
+ *     consumed
  */
 record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis, long partialRequestBytes) {
     static final List<Setting> DECLARED = List.of(

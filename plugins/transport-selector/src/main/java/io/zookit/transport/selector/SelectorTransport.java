@@ -11,9 +11,9 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The transport. Its thread is started by the first call that needs it, so that tasks run before it listens. */
+/** The selector transport. Its thread starts on first use, so tasks can run before the transport listens. */
 final class SelectorTransport implements Transport {
-    /** The system bounds it further. */
+    /** Default accept backlog. The operating system may lower it. */
     private static final int BACKLOG = 1024;
 
     private final SelectorSettings settings;
@@ -65,7 +65,7 @@ final class SelectorTransport implements Transport {
         return bound.address();
     }
 
-    /** Whether one of two addresses cannot be listened on while the other is: all addresses of a machine include each of them. */
+    /** Returns whether two addresses conflict. The wildcard address conflicts with every address on the same port. */
     private static boolean overlaps(InetSocketAddress one, InetSocketAddress other) {
         return one.getPort() == other.getPort()
                 && !other.isUnresolved()
@@ -74,7 +74,7 @@ final class SelectorTransport implements Transport {
                         || other.getAddress().isAnyLocalAddress());
     }
 
-    /** A socket, and where it listens. */
+    /** A listening socket and its bound address. */
     private record Bound(ServerSocketChannel server, InetSocketAddress address) {}
 
     private static Bound bind(InetSocketAddress address, int backlog) {

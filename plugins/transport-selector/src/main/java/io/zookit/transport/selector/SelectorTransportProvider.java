@@ -6,7 +6,7 @@ import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportProvider;
 import java.util.List;
 
-/** Provides the transport {@code selector}. */
+/** Provides the {@code selector} transport plugin. */
 public final class SelectorTransportProvider implements TransportProvider {
     /** Called by the service loader. */
     public SelectorTransportProvider() {}

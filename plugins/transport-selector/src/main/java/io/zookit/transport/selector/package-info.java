@@ -1,12 +1,11 @@
 /**
- * The transport {@code selector}: one thread for everything. One round of it:
+ * The single-threaded {@code selector} transport. One cycle of its thread:
  *
  * <pre>
  *   wait ─► readable connections, one read each ─► tasks ─► batchEnded ─► one write per touched connection ─► wait
  * </pre>
- *
- * {@link io.zookit.transport.selector.SelectorLoop} is that thread, {@link io.zookit.transport.selector.SelectorConnection} knows when a
- * connection ends.
+ * {@link io.zookit.transport.selector.SelectorLoop} is that thread, and
+ * {@link io.zookit.transport.selector.SelectorConnection} implements reading, writing and the close sequence.
  */
 @NullMarked
 package io.zookit.transport.selector;
