@@ -1,4 +1,4 @@
-/** The scheme digest: users with passwords. */
+/** Plugin for the {@code digest} scheme, which authenticates by user name and password. */
 module io.zookit.auth.digest {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -10,18 +10,20 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
- * Users with passwords, as the client protocol knows them. There is no list of users: a client that says {@code user:password} is
- * {@code user:base64(hash(user:password))}, and an ACL entry means a client when the two texts are equal. So no password is
- * wrong; another password is another identity.
+ * ZooKeeper's {@code digest} scheme. A client that sends {@code user:password} gets the identity
+ * {@code user:base64(hash(user:password))}, and an ACL entry matches if it equals that identity. There is no user
+ * database, so authentication never fails; a different password yields a different identity.
  *
- * <p>Texts are UTF-8. Bytes that are not become replacement characters before they are hashed, as in Apache ZooKeeper, so that
- * such a client keeps its identity when it comes here.
+ * <p>Credentials are decoded as UTF-8. Invalid bytes become replacement characters before hashing, as in Apache
+ * ZooKeeper, so that such a client keeps its identity after a migration.
  */
 final class DigestScheme implements AuthScheme {
     private final String algorithm;
 
     /**
-     * @param algorithm a message digest of this Java runtime
+     * Creates the scheme.
+     *
+     * @param algorithm the name of a message digest algorithm that this Java runtime supports
      */
     DigestScheme(String algorithm) {
         this.algorithm = algorithm;
@@ -52,7 +54,10 @@ final class DigestScheme implements AuthScheme {
         }
     }
 
-    /** Exactly two parts around a colon, of which the second is not empty; colons at the very end do not count (client protocol). */
+    /**
+     * Accepts exactly two colon-separated parts, the second non-empty. Trailing colons are ignored, as in Apache
+     * ZooKeeper.
+     */
     @Override
     public boolean valid(String id) {
         int end = id.length();
@@ -64,14 +69,14 @@ final class DigestScheme implements AuthScheme {
         return colon >= 0 && colon == parts.lastIndexOf(':');
     }
 
-    /** Equality, in a time that does not tell how much of a hash was guessed. */
+    /** Compares in constant time, so that timing does not reveal how much of a hash is correct. */
     @Override
     public boolean matches(String identity, String expression) {
         return MessageDigest.isEqual(
                 identity.getBytes(StandardCharsets.UTF_8), expression.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Yes: who has the identity knows the password. */
+    /** Returns true, because the identity shows that the client knows the password. */
     @Override
     public boolean expandsAuth() {
         return true;

@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
-/** Provides the scheme of users with passwords, id {@code digest}. */
+/** Provides the {@code digest} scheme, which authenticates by user name and password. */
 public final class DigestSchemeProvider implements AuthSchemeProvider {
     private static final Setting ALGORITHM = new Setting(
             "algorithm",

@@ -6,8 +6,8 @@ import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.transport.PeerFacts;
 
 /**
- * The scheme digest switched off: no client can authenticate, no new ACL can name its users, and entries that do match no client. What it
- * shows of an identity is nothing.
+ * The {@code digest} scheme when it is disabled. Authentication fails, new ACLs cannot use the scheme, existing entries
+ * match no client, and user names are reported as empty.
  */
 final class DisabledDigestScheme implements AuthScheme {
     @Override

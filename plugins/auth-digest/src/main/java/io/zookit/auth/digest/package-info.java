@@ -1,4 +1,4 @@
-/** The scheme {@code digest}: a client says {@code user:password}, an ACL says {@code user:hash}. */
+/** The {@code digest} scheme: a client sends {@code user:password}, and an ACL entry contains {@code user:hash}. */
 @NullMarked
 package io.zookit.auth.digest;
 
