@@ -1,4 +1,4 @@
-/** The scheme ensemble: clients that look for one ensemble and no other. */
+/** Plugin for the {@code ensemble} scheme, which keeps clients from connecting to the wrong ensemble. */
 module io.zookit.auth.ensemble {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Clients that say which ensemble they look for. It proves nothing of a client, and no ACL names this scheme: it is for a client whose connect
- * string leads to servers that have become those of another ensemble.
+ * ZooKeeper's {@code ensemble} scheme. A client sends the name of the ensemble that it expects, which protects it when
+ * an address in its connect string now belongs to another ensemble. The scheme grants no identity and cannot be used in
+ * ACLs.
  */
 final class EnsembleScheme implements AuthScheme {
     private final Set<String> names;
@@ -20,7 +21,9 @@ final class EnsembleScheme implements AuthScheme {
     private final LongAdder unchecked = new LongAdder();
 
     /**
-     * @param names of this ensemble; empty when every name will do
+     * Creates the scheme.
+     *
+     * @param names the names of this ensemble; if empty, any name is accepted
      */
     EnsembleScheme(Set<String> names) {
         this.names = names;
@@ -51,17 +54,17 @@ final class EnsembleScheme implements AuthScheme {
         return false;
     }
 
-    /** How often a client has named this ensemble. Any thread, as the next two. */
+    /** Returns the number of requests that named this ensemble. Thread-safe. */
     long right() {
         return right.sum();
     }
 
-    /** How often a client has named another one. */
+    /** Returns the number of requests that named another ensemble. Thread-safe. */
     long wrong() {
         return wrong.sum();
     }
 
-    /** How often there was nothing to compare: the client has named none, or this ensemble has no name. */
+    /** Returns the number of requests left unchecked because the client or the ensemble had no name. Thread-safe. */
     long unchecked() {
         return unchecked.sum();
     }
@@ -79,7 +82,7 @@ final class EnsembleScheme implements AuthScheme {
             return new AuthStep.Identities(List.of());
         }
 
-        /** Another server of its connect string may be of the right ensemble. */
+        /** Returns true, because another server in the connect string may belong to the expected ensemble. */
         @Override
         public boolean sendsElsewhere() {
             return true;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Provides the scheme of ensemble names, id {@code ensemble}. */
+/** Provides the {@code ensemble} scheme, which checks the ensemble name that a client expects. */
 public final class EnsembleSchemeProvider implements AuthSchemeProvider {
     private static final Setting NAMES = new Setting(
             "names",

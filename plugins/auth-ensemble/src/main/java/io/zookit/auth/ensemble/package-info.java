@@ -1,4 +1,4 @@
-/** The scheme ensemble: clients that look for one ensemble and no other. */
+/** The {@code ensemble} scheme, which keeps clients from connecting to the wrong ensemble. */
 @NullMarked
 package io.zookit.auth.ensemble;
 
