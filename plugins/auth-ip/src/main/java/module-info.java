@@ -1,4 +1,4 @@
-/** The scheme ip: clients that connect from an address. */
+/** Plugin for the {@code ip} scheme, which identifies clients by address. */
 module io.zookit.auth.ip {
     requires io.zookit.spi;
     requires static org.jspecify;

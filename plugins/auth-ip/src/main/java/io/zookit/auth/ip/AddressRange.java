@@ -3,9 +3,9 @@ package io.zookit.auth.ip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses an ACL entry means: {@code address}, or {@code address/bits} for all that begin with the same bits. An IPv4 range
- * holds no IPv6 address and the other way round; but a range within the IPv4-mapped addresses ({@code ::ffff:10.0.0.0/104}) is
- * the IPv4 range it maps ({@code 10.0.0.0/8}), as those are the same hosts.
+ * The addresses that an ACL entry matches: a single {@code address} or a CIDR range, {@code address/bits}. An IPv4
+ * range contains no IPv6 address and vice versa. A range of IPv4-mapped addresses ({@code ::ffff:10.0.0.0/104}) is
+ * treated as the corresponding IPv4 range ({@code 10.0.0.0/8}), because both denote the same hosts.
  */
 final class AddressRange {
     private static final int BITS_DIGITS_MAX = 3;
@@ -18,7 +18,7 @@ final class AddressRange {
         this.bits = bits;
     }
 
-    /** The range, or {@code null} when the text is none. */
+    /** Parses a range. Returns {@code null} if the text is invalid. */
     static @Nullable AddressRange parse(String text) {
         int slash = text.indexOf('/');
         byte[] address = AddressText.parse(slash < 0 ? text : text.substring(0, slash));
@@ -36,9 +36,9 @@ final class AddressRange {
     }
 
     /**
-     * Whether an address is in the range.
+     * Returns whether an address is in the range.
      *
-     * @param address 4 or 16 bytes, not IPv4-mapped
+     * @param address 4 or 16 bytes; must not be IPv4-mapped
      */
     boolean contains(byte[] address) {
         if (address.length != first.length) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads addresses written in digits: IPv4 as four decimal numbers, IPv6 as in RFC 4291 with {@code ::} for one run of zeros and,
- * at the end, an IPv4 address. Names, zones, brackets, signs, spaces and digits of other scripts are not addresses.
+ * Parses IP address literals: IPv4 in dotted decimal form, and IPv6 as in RFC 4291, with at most one {@code ::} and an
+ * optional trailing IPv4 address. Host names, zone IDs, brackets, signs, spaces and non-ASCII digits are rejected.
  */
 final class AddressText {
     private static final int V4_BYTES = 4;
@@ -21,7 +21,7 @@ final class AddressText {
 
     private AddressText() {}
 
-    /** The 4 or 16 bytes of an address, or {@code null} when the text is none. */
+    /** Returns the 4 or 16 bytes of an address, or {@code null} if the text is invalid. */
     static byte @Nullable [] parse(String text) {
         if (text.length() > CHARACTERS_MAX) {
             return null;
@@ -29,14 +29,14 @@ final class AddressText {
         return text.indexOf(':') < 0 ? parseV4(text) : parseV6(text);
     }
 
-    /** An IPv4-mapped IPv6 address as the IPv4 address it stands for; any other as it is. */
+    /** Converts an IPv4-mapped IPv6 address to IPv4. Returns any other address unchanged. */
     static byte[] unmapped(byte[] address) {
         int prefix = MAPPED_PREFIX.length;
         boolean mapped = address.length == V6_BYTES && Arrays.equals(address, 0, prefix, MAPPED_PREFIX, 0, prefix);
         return mapped ? Arrays.copyOfRange(address, prefix, V6_BYTES) : address;
     }
 
-    /** A decimal number of one to {@code digitsMax} digits, or -1. Leading zeros do not make it octal. */
+    /** Parses one to {@code digitsMax} decimal digits, or returns -1. Leading zeros do not mean octal. */
     static int decimal(String text, int digitsMax) {
         return number(text, digitsMax, 10);
     }
@@ -65,7 +65,7 @@ final class AddressText {
         }
         byte[] head = groups(text.substring(0, gap), false);
         byte[] tail = groups(text.substring(gap + 2), true);
-        // The gap stands for at least one group.
+        // The double colon must replace at least one group.
         if (head == null || tail == null || head.length + tail.length > V6_BYTES - 2) {
             return null;
         }
@@ -75,7 +75,7 @@ final class AddressText {
     }
 
     /**
-     * The bytes of groups between colons; none for an empty text.
+     * Parses colon-separated groups. Returns an empty array for empty text and {@code null} for invalid text.
      *
      * @param endsAddress whether the last group may be an IPv4 address
      */

@@ -8,8 +8,8 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * Clients that connect from an address, as the client protocol knows them: every connection has its remote address as an identity from
- * the start, and an ACL entry is an {@link AddressRange}. Nothing is ever looked up by name.
+ * ZooKeeper's {@code ip} scheme. Every connection has its remote address as an identity without authenticating, and an
+ * ACL entry is an {@link AddressRange}. Host names are never resolved.
  */
 final class IpScheme implements AuthScheme {
     @Override
@@ -17,7 +17,7 @@ final class IpScheme implements AuthScheme {
         return "ip";
     }
 
-    /** The remote address as text, without a zone: which of our network interfaces a client came through says nothing about it. */
+    /** Returns the remote address without its zone ID, which identifies a local interface rather than the client. */
     @Override
     public List<String> initialIdentities(PeerFacts peer) {
         InetAddress address = peer.remoteAddress().getAddress();
@@ -29,7 +29,7 @@ final class IpScheme implements AuthScheme {
         return List.of(zone < 0 ? text : text.substring(0, zone));
     }
 
-    /** A client may ask for what it has anyway (client protocol); what it sends does not matter. */
+    /** Ignores the credentials and returns the identity that the client already has, as Apache ZooKeeper does. */
     @Override
     public AuthExchange begin(PeerFacts peer) {
         List<String> identities = initialIdentities(peer);
@@ -50,7 +50,7 @@ final class IpScheme implements AuthScheme {
         return address != null && range != null && range.contains(AddressText.unmapped(address));
     }
 
-    /** No: an address proves nothing about who uses it. */
+    /** Returns false, because an address does not authenticate a user. */
     @Override
     public boolean expandsAuth() {
         return false;

@@ -4,7 +4,7 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 
-/** Provides the scheme of addresses, id {@code ip}. It has no settings. */
+/** Provides the {@code ip} scheme, which identifies clients by address. It has no settings. */
 public final class IpSchemeProvider implements AuthSchemeProvider {
     @Override
     public String id() {

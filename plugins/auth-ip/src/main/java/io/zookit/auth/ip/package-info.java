@@ -1,4 +1,4 @@
-/** The scheme {@code ip}: a client is the address it connects from, an ACL names an address or a range. */
+/** The {@code ip} scheme: a client's identity is its address, and an ACL entry contains an address or a range. */
 @NullMarked
 package io.zookit.auth.ip;
 
