@@ -1,4 +1,4 @@
-/** The scheme sasl: clients that log in by Kerberos, or by a password that is not sent. */
+/** Plugin for the {@code sasl} scheme, which authenticates with Kerberos (GSSAPI) or DIGEST-MD5. */
 module io.zookit.auth.sasl {
     requires io.zookit.sasl;
     requires io.zookit.spi;

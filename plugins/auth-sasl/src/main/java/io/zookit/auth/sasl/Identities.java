@@ -1,19 +1,20 @@
 package io.zookit.auth.sasl;
 
 /**
- * What a client that has logged in is called in ACLs.
+ * Maps an authenticated Kerberos principal to the identity used in ACLs.
  *
- * @param rules from Kerberos names to users
- * @param withoutHost whether the host of a name is left out
- * @param withoutRealm whether its realm is
+ * @param rules the rules that map principals to user names
+ * @param withoutHost whether to remove the host component
+ * @param withoutRealm whether to remove the realm
  */
 record Identities(NameRules rules, boolean withoutHost, boolean withoutRealm) {
-    /** To the scheme, this one is every user (client protocol). */
+    /** The identity that matches every ACL entry of this scheme, as in Apache ZooKeeper. */
     static final String SUPERUSER = "super";
 
     /**
-     * The identity of a Kerberos principal. Names for which there is no rule stay as they are, so that a user of another realm is never taken for
-     * one of this realm, and no principal becomes the superuser by losing its realm.
+     * Returns the identity of a Kerberos principal. A principal that matches no rule stays unchanged, so a user of
+     * another realm is never mistaken for a local one. A principal that would map to the superuser also stays
+     * unchanged.
      */
     String ofPrincipal(String principal) {
         String identity = PrincipalName.of(principal)

@@ -9,8 +9,9 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How Kerberos names become user names, as {@code auth_to_local} of Kerberos and Hadoop describes it: {@code DEFAULT}, which takes the first
- * component of names in the default realm, and {@code RULE:[count:form](filter)s/from/to/g}. The first rule that fits counts.
+ * Maps Kerberos principals to user names with the {@code auth_to_local} rules of Kerberos and Hadoop. A rule is either
+ * {@code DEFAULT}, which takes the first component of a principal in the default realm, or
+ * {@code RULE:[count:form](filter)s/from/to/g}. The first matching rule applies.
  */
 final class NameRules {
     private static final Pattern FORM = Pattern.compile("RULE:\\[(\\d):([^\\]]*)\\]");
@@ -30,10 +31,10 @@ final class NameRules {
     }
 
     /**
-     * Reads rules, with or without blanks between them.
+     * Parses a list of rules, optionally separated by whitespace.
      *
-     * @param defaultRealm what {@code DEFAULT} is about
-     * @throws IllegalArgumentException when one of them is none; the message says from where on
+     * @param defaultRealm the realm to which {@code DEFAULT} applies
+     * @throws IllegalArgumentException if a rule is invalid; the message describes the problem
      */
     static NameRules parse(String text, String defaultRealm) {
         List<Rule> rules = new ArrayList<>();
@@ -101,10 +102,10 @@ final class NameRules {
         }
     }
 
-    /** What asks for a group that is not there would fail only when a client logs in. */
+    /** Validates a replacement now, because a reference to a missing group would otherwise fail only at login. */
     private static void tryChange(Pattern from, String to) {
         try {
-            // The empty text fits before the expression is looked at, and its groups are there all the same.
+            // The empty alternative always matches, and the pattern still defines all groups.
             var unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
         } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
             throw new IllegalArgumentException("\"" + to + "\" replaces nothing: " + wrong.getMessage(), wrong);
@@ -116,7 +117,7 @@ final class NameRules {
         return component == 0 ? name.realm() : name.components().get(component - 1);
     }
 
-    /** The user behind a name; none when no rule fits, or when what comes of it is no simple name. */
+    /** Returns the user name for a principal, or empty if no rule matches or the result is not a simple name. */
     Optional<String> user(PrincipalName name) {
         if (name.realm().isEmpty()) {
             return Optional.of(name.components().get(0));

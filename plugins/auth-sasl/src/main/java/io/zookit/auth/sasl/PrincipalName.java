@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A Kerberos name: {@code user@REALM}, {@code service/host@REALM}, or a user without a realm.
+ * A Kerberos principal name: {@code user@REALM}, {@code service/host@REALM}, or a user without a realm.
  *
- * @param components the user or service, and the host if there is one
- * @param realm empty when there is none
+ * @param components the user or service, followed by the host if there is one
+ * @param realm the realm, or an empty string if there is none
  */
 record PrincipalName(List<String> components, String realm) {
     private static final int COMPONENTS_MAX = 2;
 
-    /** Reads one; there is none in a text with more parts. */
+    /** Parses a name. Returns empty if the realm is malformed or there are more than two components. */
     static Optional<PrincipalName> of(String text) {
         int at = text.indexOf('@');
         if (at < 0) {
@@ -26,12 +26,12 @@ record PrincipalName(List<String> components, String realm) {
                 : Optional.of(new PrincipalName(components, realm));
     }
 
-    /** Whether a text is more than one part of a name. */
+    /** Returns whether the text contains a component or realm separator. */
     static boolean hasParts(String text) {
         return text.indexOf('/') >= 0 || text.indexOf('@') >= 0;
     }
 
-    /** The same name with other parts. */
+    /** Formats this name with a different user, optionally including the host and the realm. */
     String with(String user, boolean host, boolean withRealm) {
         List<String> parts = new ArrayList<>(List.of(user));
         if (host && components.size() == COMPONENTS_MAX) {

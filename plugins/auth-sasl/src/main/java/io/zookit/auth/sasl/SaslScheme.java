@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clients that log in by SASL, as the client protocol has it: in requests of their own, by GSSAPI or DIGEST-MD5. An ACL entry is a Kerberos name or
- * a user.
+ * ZooKeeper's {@code sasl} scheme. Clients authenticate with GSSAPI or DIGEST-MD5 through SASL requests. An ACL entry
+ * contains a Kerberos principal or a user name.
  */
 final class SaslScheme implements AuthScheme, Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(SaslScheme.class);
 
-    /** What both sides of DIGEST-MD5 know each other by (client protocol). */
+    /** The DIGEST-MD5 protocol and server name that ZooKeeper clients expect. */
     private static final String PROTOCOL = "zookeeper";
 
     private static final String SERVER_NAME = "zk-sasl-md5";
@@ -39,7 +39,9 @@ final class SaslScheme implements AuthScheme, Lifecycle {
     private volatile @Nullable SaslAcceptor acceptor;
 
     /**
-     * @param written the same settings, for what is wrong with them
+     * Creates the scheme.
+     *
+     * @param written the raw settings, used to report configuration errors
      */
     SaslScheme(SaslSettings settings, Settings written, ServerClock clock) {
         this.settings = settings;
@@ -48,7 +50,8 @@ final class SaslScheme implements AuthScheme, Lifecycle {
     }
 
     /**
-     * Reads the login section, and logs in to Kerberos where it says so. Without a section no client can log in, and the server serves all others.
+     * Reads the JAAS section and logs in to Kerberos if the section requires it. If the section is missing, SASL
+     * authentication is unavailable, but the server still serves other clients.
      */
     @Override
     public void start() {
@@ -89,7 +92,7 @@ final class SaslScheme implements AuthScheme, Lifecycle {
     @Override
     public AuthExchange begin(PeerFacts peer) {
         SaslAcceptor here = acceptor;
-        // A client that is told nothing goes on without SASL (client protocol).
+        // A ZooKeeper client that receives no token continues without SASL.
         return here == null ? token -> new AuthStep.Identities(List.of()) : new Login(here);
     }
 
@@ -111,7 +114,7 @@ final class SaslScheme implements AuthScheme, Lifecycle {
         return true;
     }
 
-    /** One client logging in. */
+    /** The SASL exchange of one client. */
     private final class Login implements AuthExchange {
         private final SaslAcceptor here;
         private @Nullable SaslExchange exchange;

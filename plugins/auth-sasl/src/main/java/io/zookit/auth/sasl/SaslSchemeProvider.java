@@ -6,7 +6,7 @@ import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import java.util.List;
 
-/** Provides the scheme of SASL, id {@code sasl}. */
+/** Provides the {@code sasl} scheme. */
 public final class SaslSchemeProvider implements AuthSchemeProvider {
     @Override
     public String id() {

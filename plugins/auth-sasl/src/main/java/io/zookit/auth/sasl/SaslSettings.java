@@ -6,14 +6,14 @@ import java.util.List;
 import javax.security.auth.kerberos.KerberosPrincipal;
 
 /**
- * The settings of the scheme.
+ * Settings of the {@code sasl} scheme.
  *
- * @param file the JAAS file; empty for what the program has told the Java runtime
- * @param section of that file
- * @param superPassword of the user {@code super}; empty for none
- * @param identities what clients are called
- * @param keepsFailed whether a client that has not proved itself keeps its connection
- * @param anyUser an id in ACLs that stands for everyone who has logged in; empty for none
+ * @param file the JAAS file; empty to use the JVM's login configuration
+ * @param section the name of the section in that file
+ * @param superPassword the password of the user {@code super}; empty for none
+ * @param identities the mapping from principals to identities
+ * @param keepsFailed whether a client keeps its connection after failed authentication
+ * @param anyUser an ACL ID that matches every authenticated client; empty for none
  */
 record SaslSettings(
         String file, String section, String superPassword, Identities identities, boolean keepsFailed, String anyUser) {
@@ -90,12 +90,12 @@ record SaslSettings(
         return settings.text(setting.name()).orElse("").strip();
     }
 
-    /** That of the Kerberos configuration of the Java runtime; empty when there is none. */
+    /** Returns the default realm of the JVM's Kerberos configuration, or an empty string if there is none. */
     private static String defaultRealm() {
         try {
             return new KerberosPrincipal("any").getRealm();
         } catch (IllegalArgumentException none) {
-            // This is how the runtime says so.
+            // The JDK throws this exception if no default realm is configured.
             return "";
         }
     }

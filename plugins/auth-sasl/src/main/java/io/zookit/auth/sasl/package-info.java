@@ -1,4 +1,4 @@
-/** The scheme sasl: clients that log in by Kerberos, or by a password that is not sent. */
+/** The {@code sasl} scheme, which authenticates with Kerberos (GSSAPI) or DIGEST-MD5. */
 @NullMarked
 package io.zookit.auth.sasl;
 
