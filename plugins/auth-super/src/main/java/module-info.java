@@ -1,4 +1,4 @@
-/** The superuser, whom no ACL holds back. */
+/** Plugin that lets configured superusers pass every ACL check. */
 module io.zookit.auth.superuser {
     requires io.zookit.spi;
     requires static org.jspecify;

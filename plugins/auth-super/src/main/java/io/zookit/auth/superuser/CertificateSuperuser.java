@@ -6,19 +6,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
-/** Makes a superuser of the client that has one identity of the scheme {@code x509}. */
+/** Grants superuser rights to clients with the configured {@code x509} identity. */
 final class CertificateSuperuser implements IdentityGrant {
     private static final String PROVED_BY = "x509";
-    /** What is meant as a subject has the one or the other. */
+    /** Text without whitespace or an equals sign is an alternative name; anything else is parsed as a subject. */
     private static final Pattern ALTERNATIVE_NAME = Pattern.compile("[^\\s=]+");
 
     private final Id superuser;
-    /** Passes every check (client protocol), and says who it is. */
+    /** An identity of the {@code super} scheme, which passes every ACL check. It includes the certificate name. */
     private final List<Id> granted;
 
     /**
-     * @param owner the subject of the certificate, whose spaces and quotes do not matter, or an alternative name
-     * @throws IllegalArgumentException when it is no such name
+     * Creates the grant.
+     *
+     * @param owner a certificate subject, whose spaces and quotes are normalized, or a subject alternative name
+     * @throws IllegalArgumentException if the name is neither
      */
     CertificateSuperuser(String owner) {
         String name = ALTERNATIVE_NAME.matcher(owner).matches()

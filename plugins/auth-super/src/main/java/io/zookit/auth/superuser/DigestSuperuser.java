@@ -6,16 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Makes a superuser of the client that proved one identity of the scheme {@code digest}. */
+/** Grants superuser rights to clients with the configured {@code digest} identity. */
 final class DigestSuperuser implements IdentityGrant {
     private static final String PROVED_BY = "digest";
-    /** Passes every check (client protocol). */
+    /** An identity of the {@code super} scheme, which passes every ACL check. */
     private static final List<Id> SUPERUSER = List.of(new Id("super", ""));
 
     private final byte[] superDigest;
 
     /**
-     * @param superDigest the identity, {@code user:hash}
+     * Creates the grant.
+     *
+     * @param superDigest the superuser's identity, {@code user:hash}
      */
     DigestSuperuser(String superDigest) {
         this.superDigest = superDigest.getBytes(StandardCharsets.UTF_8);
@@ -31,7 +33,7 @@ final class DigestSuperuser implements IdentityGrant {
         return List.of();
     }
 
-    /** In a time that does not tell how much of the hash was guessed. */
+    /** Compares in constant time, so that timing does not reveal how much of the hash is correct. */
     private boolean isSuperuser(String identity) {
         return MessageDigest.isEqual(superDigest, identity.getBytes(StandardCharsets.UTF_8));
     }

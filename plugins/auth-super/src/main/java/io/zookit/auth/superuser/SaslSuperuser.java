@@ -5,10 +5,10 @@ import io.zookit.spi.auth.IdentityGrant;
 import java.util.List;
 import java.util.Set;
 
-/** Makes a superuser of a client that has one of some identities of the scheme {@code sasl}. */
+/** Grants superuser rights to clients with any of the configured {@code sasl} identities. */
 final class SaslSuperuser implements IdentityGrant {
     private static final String PROVED_BY = "sasl";
-    /** Passes every check (client protocol). */
+    /** An identity of the {@code super} scheme, which passes every ACL check. */
     private static final List<Id> SUPERUSER = List.of(new Id("super", ""));
 
     private final Set<String> users;

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Provides the grant of the superuser, id {@code super}. Without a setting there is no superuser. */
+/** Provides the {@code super} identity grant. There is no superuser unless one is configured. */
 public final class SuperuserProvider implements IdentityGrantProvider {
-    /** The length of the shortest digest in use, MD5; a password that happens to be base64 is hardly as long. */
+    /** Length of MD5, the shortest digest in use. A password that happens to be valid Base64 is rarely this long. */
     private static final int HASH_BYTES_MIN = 16;
 
     private static final Setting SUPER_DIGEST = new Setting(
@@ -99,7 +99,7 @@ public final class SuperuserProvider implements IdentityGrantProvider {
             return identities -> List.of();
         }
         if (!isDigestId(superDigest)) {
-            // Most likely a password stands there in place of its hash: it would never match, and it would be readable.
+            // Probably a plaintext password instead of its hash. It would never match and is exposed in the file.
             throw settings.invalid(
                     SUPER_DIGEST.name(),
                     "expected user:hash, the hash of user:password in base64 as it stands in an ACL");

@@ -1,4 +1,4 @@
-/** The superuser: a client that proved the configured identity passes every check. */
+/** Superuser support: a client that authenticates with a configured identity passes every ACL check. */
 @NullMarked
 package io.zookit.auth.superuser;
 
