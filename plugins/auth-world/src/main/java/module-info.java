@@ -1,4 +1,4 @@
-/** The scheme world: everyone. */
+/** Plugin for the {@code world} scheme, which matches all clients. */
 module io.zookit.auth.world {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -6,10 +6,10 @@ import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.transport.PeerFacts;
 
 /**
- * Everyone, as the client protocol knows it: the ACL id {@code world:anyone} means all clients.
+ * ZooKeeper's {@code world} scheme: the ACL ID {@code world:anyone} matches all clients.
  *
- * <p>No client has an identity of this scheme, so that {@code whoAmI} shows none; the server's access control lets
- * {@code world:anyone} pass by itself. And there is nothing to prove: an auth packet of this scheme is denied.
+ * <p>No client has an identity of this scheme, so {@code whoAmI} does not list one; the server's access control handles
+ * {@code world:anyone} directly. Authentication requests for this scheme are denied.
  */
 final class WorldScheme implements AuthScheme {
     private static final String ANYONE = "anyone";
@@ -34,7 +34,7 @@ final class WorldScheme implements AuthScheme {
         return expression.equals(ANYONE);
     }
 
-    /** No: to be anyone proves nothing. */
+    /** Returns false, because this scheme authenticates no one. */
     @Override
     public boolean expandsAuth() {
         return false;

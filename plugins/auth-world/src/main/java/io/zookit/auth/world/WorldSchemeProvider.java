@@ -4,7 +4,7 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 
-/** Provides the scheme of everyone, id {@code world}. It has no settings. */
+/** Provides the {@code world} scheme, which matches all clients. It has no settings. */
 public final class WorldSchemeProvider implements AuthSchemeProvider {
     @Override
     public String id() {

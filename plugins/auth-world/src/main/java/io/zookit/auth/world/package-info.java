@@ -1,4 +1,4 @@
-/** The scheme {@code world}, which has one id: {@code anyone}. */
+/** The {@code world} scheme, whose only ID is {@code anyone}. */
 @NullMarked
 package io.zookit.auth.world;
 
