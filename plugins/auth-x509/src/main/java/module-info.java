@@ -1,4 +1,4 @@
-/** The scheme x509: clients that show a certificate. */
+/** Plugin for the {@code x509} scheme, which identifies clients by their TLS certificate. */
 module io.zookit.auth.certificate {
     requires io.zookit.spi;
     requires org.slf4j;

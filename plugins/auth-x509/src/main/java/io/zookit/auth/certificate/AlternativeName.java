@@ -10,19 +10,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who a certificate's owner is by one of its subject alternative names: the only one of a kind that matches, and of it the part that
- * is extracted.
+ * Extracts a client identity from the subject alternative names (SANs) of a certificate. Exactly one name of the
+ * configured type must match.
  *
- * @param kind which kind of name, by the number of RFC 5280: 1 mail, 2 DNS, 6 URI and so on
- * @param match is found in the name that counts
- * @param extract is found in that name, and its group is the identity
- * @param group a group of {@code extract}; 0 is all of what is found
+ * @param kind the name type as numbered in RFC 5280, such as 1 for email, 2 for DNS and 6 for URI
+ * @param match the pattern that selects the name; it may match any part of the name
+ * @param extract the pattern that finds the identity within the selected name
+ * @param group the capturing group of {@code extract} that is the identity; 0 for the whole match
  */
 record AlternativeName(int kind, Pattern match, Pattern extract, int group) {
-    /** The greatest number of a kind. */
+    /** The highest name type in RFC 5280. */
     static final int KIND_MAX = 8;
 
-    /** The identity; empty when there is not exactly one name that matches, or nothing to be extracted from it. */
+    /** Returns the identity, or empty unless exactly one name matches and yields a non-empty identity. */
     Optional<String> of(X509Certificate certificate) {
         List<String> matching = matching(certificate);
         if (matching.size() != 1) {
@@ -37,7 +37,7 @@ record AlternativeName(int kind, Pattern match, Pattern extract, int group) {
     private List<String> matching(X509Certificate certificate) {
         List<String> matching = new ArrayList<>();
         for (List<?> name : names(certificate)) {
-            // A pair of kind and name; names of some kinds have no text form.
+            // Each entry is a pair of type and name. Some types have no string form.
             if (name.get(0).equals(kind)
                     && name.get(1) instanceof String text
                     && text.length() <= DistinguishedName.LENGTH_MAX

@@ -12,9 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clients that show a certificate, as the client protocol knows them: a connection has the subject of its client certificate as an
- * identity from the start, or one of its alternative names, and an ACL entry is such a name. That the certificate is trusted, and that the client has
- * its key, is the transport's to find out before it hands the connection over; without certificates no client has an identity of this scheme.
+ * ZooKeeper's {@code x509} scheme. A connection's identity is the subject of its client certificate or one of its
+ * subject alternative names, without an authentication request. An ACL entry contains such a name.
+ *
+ * <p>The transport is responsible for verifying that the certificate is trusted and that the client has the private
+ * key. A client without a certificate has no identity of this scheme.
  */
 final class CertificateScheme implements AuthScheme {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateScheme.class);
@@ -22,7 +24,10 @@ final class CertificateScheme implements AuthScheme {
     private final @Nullable AlternativeName alternative;
 
     /**
-     * @param alternative which alternative name comes before the subject, {@code null} for none
+     * Creates the scheme.
+     *
+     * @param alternative selects the alternative name to prefer over the subject; {@code null} to always use the
+     *     subject
      */
     CertificateScheme(@Nullable AlternativeName alternative) {
         this.alternative = alternative;
@@ -50,7 +55,7 @@ final class CertificateScheme implements AuthScheme {
         return subject.isEmpty() ? List.of() : List.of(subject);
     }
 
-    /** A client may ask for what it has anyway (client protocol); what it sends does not matter. */
+    /** Ignores the credentials and returns the identity that the client already has, as Apache ZooKeeper does. */
     @Override
     public AuthExchange begin(PeerFacts peer) {
         List<String> identities = initialIdentities(peer);
@@ -66,7 +71,7 @@ final class CertificateScheme implements AuthScheme {
                 : !id.isEmpty() && id.length() <= DistinguishedName.LENGTH_MAX;
     }
 
-    /** The same name, however the entry of a subject puts its spaces and quotes; letters count as they are written. */
+    /** Compares case-sensitively. Spaces and quotes in a subject in the ACL entry are normalized. */
     @Override
     public boolean matches(String identity, String expression) {
         return valid(expression)

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Provides the scheme of certificates, id {@code x509}. */
+/** Provides the {@code x509} scheme, which identifies clients by their TLS certificate. */
 public final class CertificateSchemeProvider implements AuthSchemeProvider {
     private static final String PREFIX = "ssl.x509.";
     private static final String UNSET = "-1";
@@ -57,7 +57,7 @@ public final class CertificateSchemeProvider implements AuthSchemeProvider {
     }
 
     private static AlternativeName alternativeName(Settings settings) {
-        // Without a kind no name would ever count: a configuration that asks for names has to say which.
+        // The type is required (its default is out of range), because no name could match without it.
         int kind = (int) settings.number(MATCH_TYPE.name(), 0, AlternativeName.KIND_MAX);
         Pattern match = pattern(settings, MATCH_REGEX);
         Pattern extract = pattern(settings, EXTRACT_REGEX);

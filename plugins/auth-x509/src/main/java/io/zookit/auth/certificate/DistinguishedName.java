@@ -3,20 +3,20 @@ package io.zookit.auth.certificate;
 import java.security.cert.X509Certificate;
 import javax.security.auth.x500.X500Principal;
 
-/** Names such as {@code CN=reader,O=Example}, in the form of RFC 2253. */
+/** Normalizes distinguished names such as {@code CN=reader,O=Example} to the RFC 2253 form. */
 final class DistinguishedName {
-    /** More than any certificate has; parsing takes time, and ACLs come from clients. */
+    /** Longer than any real subject. Bounds the parsing time, because ACLs are untrusted input. */
     static final int LENGTH_MAX = 4096;
 
     private DistinguishedName() {}
 
-    /** The subject of a certificate; empty when it has none. */
+    /** Returns the subject of a certificate, or an empty string if it is missing or too long. */
     static String of(X509Certificate certificate) {
         String subject = certificate.getSubjectX500Principal().getName(X500Principal.RFC2253);
         return subject.length() > LENGTH_MAX ? "" : subject;
     }
 
-    /** A name as its certificate would be written; empty for what is no name. */
+    /** Returns a name in RFC 2253 form, or an empty string if it is invalid or too long. */
     static String normal(String text) {
         if (text.length() > LENGTH_MAX) {
             return "";

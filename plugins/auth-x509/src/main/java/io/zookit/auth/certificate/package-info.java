@@ -1,4 +1,4 @@
-/** The scheme x509: a client is the subject of the certificate that its connection was made with. */
+/** The {@code x509} scheme: a client's identity comes from the certificate of its TLS connection. */
 @NullMarked
 package io.zookit.auth.certificate;
 
