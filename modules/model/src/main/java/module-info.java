@@ -1,4 +1,4 @@
-/** The words of the domain: path, zxid, stat, ACL, transaction. Values only; nothing here knows a thread, a file or a socket. */
+/** The domain model: paths, zxids, stats, ACLs and transactions. Contains only values, and uses no threads or I/O. */
 module io.zookit.model {
     requires static org.jspecify;
 

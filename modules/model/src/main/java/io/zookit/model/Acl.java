@@ -6,18 +6,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry of a znode's access control list.
  *
- * @param permissions a sum of {@link Permissions} bits
- * @param id the identity that it is given to
+ * @param permissions the granted {@link Permissions}, as a bit mask
+ * @param id the identity that receives the permissions
  */
 public record Acl(int permissions, Id id) {
-    /** Everyone may do everything: the list of znodes created without a wish. */
+    /** Grants all permissions to everyone. This is the usual default for new znodes. */
     public static final List<Acl> OPEN_UNSAFE = List.of(new Acl(Permissions.ALL, Id.ANYONE));
-    /** Everyone may read. */
+    /** Grants read permission to everyone. */
     public static final List<Acl> READ_UNSAFE = List.of(new Acl(Permissions.READ, Id.ANYONE));
-    /** Only the superuser may do anything. An empty list would let everyone do everything. */
+    /** Denies access to everyone except the superuser. An empty list would grant all permissions to everyone. */
     public static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
 
-    // Written out: the first call of what a record brings along costs a start 20 ms or more.
+    // Implemented by hand: the first call of a generated record method adds 20 ms or more to startup.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Acl that && permissions == that.permissions && id.equals(that.id);

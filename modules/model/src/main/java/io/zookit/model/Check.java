@@ -1,18 +1,18 @@
 package io.zookit.model;
 
 /**
- * Checks that guard data. They stay on in production: a broken invariant is our own bug, and going on would spread it. What a client checks in
- * a multi is a {@link Txn.Check}.
+ * Assertions that protect data. They stay enabled in production, because a broken invariant is a server bug and
+ * continuing would spread its effects. For the version check in a client's multi, see {@link Txn.Check}.
  */
 public final class Check {
     private Check() {}
 
     /**
-     * Fails when an invariant does not hold.
+     * Throws if an invariant does not hold.
      *
-     * @param holds the invariant
-     * @param message what was expected
-     * @throws IllegalStateException when it does not hold; the node stops
+     * @param holds whether the invariant holds
+     * @param message a description of the invariant
+     * @throws IllegalStateException if the invariant does not hold, which stops the server
      */
     public static void state(boolean holds, String message) {
         if (!holds) {

@@ -2,21 +2,21 @@ package io.zookit.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of znode a client can create, by the flag of the create requests. */
+/** The kinds of znode that a client can create, identified by the flags field of a create request. */
 public enum CreateMode {
-    /** Stays until deleted. */
+    /** A znode that exists until it is deleted. */
     PERSISTENT(0, false, false),
-    /** Goes with the session that created it. */
+    /** A znode that is deleted when the session that created it ends. */
     EPHEMERAL(1, true, false),
-    /** Persistent, its name completed by the parent's counter. */
+    /** A persistent znode whose name ends with the parent's sequence number. */
     PERSISTENT_SEQUENTIAL(2, false, true),
-    /** Ephemeral, its name completed by the parent's counter. */
+    /** An ephemeral znode whose name ends with the parent's sequence number. */
     EPHEMERAL_SEQUENTIAL(3, true, true),
-    /** Goes some time after its last child. */
+    /** A znode that the server deletes some time after its last child is deleted. */
     CONTAINER(4, false, false),
-    /** Goes when it is childless and unchanged for its time to live. */
+    /** A znode that the server deletes if it has no children and was not modified within its time to live (TTL). */
     PERSISTENT_WITH_TTL(5, false, false),
-    /** As {@link #PERSISTENT_WITH_TTL}, its name completed by the parent's counter. */
+    /** Like {@link #PERSISTENT_WITH_TTL}, but the name ends with the parent's sequence number. */
     PERSISTENT_SEQUENTIAL_WITH_TTL(6, false, true);
 
     private static final CreateMode[] BY_FLAG = values();
@@ -31,27 +31,27 @@ public enum CreateMode {
         this.sequential = sequential;
     }
 
-    /** The mode of a flag from the wire, or {@code null} when there is no such mode. */
+    /** Returns the mode for the flags field of a request, or {@code null} if the value is unknown. */
     public static @Nullable CreateMode ofFlag(int flag) {
         return flag >= 0 && flag < BY_FLAG.length ? BY_FLAG[flag] : null;
     }
 
-    /** The flag on the wire. */
+    /** Returns the value of the flags field in a create request. */
     public int flag() {
         return flag;
     }
 
-    /** Whether the znode belongs to the session that creates it. */
+    /** Returns whether the znode is owned by the session that creates it. */
     public boolean isEphemeral() {
         return ephemeral;
     }
 
-    /** Whether the parent's counter completes the name. */
+    /** Returns whether the parent's sequence number is appended to the name. */
     public boolean isSequential() {
         return sequential;
     }
 
-    /** Whether the request must carry a time to live. */
+    /** Returns whether the create request must include a TTL. */
     public boolean hasTtl() {
         return this == PERSISTENT_WITH_TTL || this == PERSISTENT_SEQUENTIAL_WITH_TTL;
     }

@@ -1,16 +1,16 @@
 package io.zookit.model;
 
 /**
- * The raw owner field of a znode, which tells four kinds apart in one {@code long}: 0 is persistent, {@link #CONTAINER} a
- * container, a value with high byte 0xff and 40 bits of time-to-live a TTL znode, and anything else the session that owns an
- * ephemeral.
+ * Encodes and decodes the stored {@code ephemeralOwner} field, a {@code long} that distinguishes four kinds of znode.
+ * The value 0 marks a persistent znode and {@link #CONTAINER} a container. A value with the high byte 0xff and a 40-bit
+ * time to live marks a TTL znode. Any other value is the id of the session that owns an ephemeral znode.
  */
 public final class EphemeralOwner {
-    /** The znode belongs to no session. */
+    /** The value for a persistent znode, which no session owns. */
     public static final long PERSISTENT = 0;
-    /** The znode is a container: it is removed some time after its last child. */
+    /** The value for a container, which is deleted some time after its last child. */
     public static final long CONTAINER = Long.MIN_VALUE;
-    /** The longest time to live, about 34.8 years. */
+    /** The maximum TTL, about 34.8 years. */
     public static final long TTL_MILLIS_MAX = (1L << 40) - 1;
 
     private static final long TTL_MARK = 0xff00_0000_0000_0000L;
@@ -19,25 +19,25 @@ public final class EphemeralOwner {
     private EphemeralOwner() {}
 
     /**
-     * The owner value of a TTL znode.
+     * Returns the owner value for a TTL znode.
      *
-     * @param ttlMillis 1 to {@link #TTL_MILLIS_MAX}
+     * @param ttlMillis the TTL, from 1 to {@link #TTL_MILLIS_MAX}
      */
     public static long ofTtl(long ttlMillis) {
         return TTL_MARK | ttlMillis;
     }
 
-    /** Whether the owner marks a TTL znode. */
+    /** Returns whether the owner value marks a TTL znode. */
     public static boolean isTtl(long owner) {
         return (owner & TTL_MARK_MASK) == TTL_MARK;
     }
 
-    /** The time to live of a TTL znode, in milliseconds. */
+    /** Returns the TTL in the owner value of a TTL znode, in milliseconds. */
     public static long ttlMillis(long owner) {
         return owner & TTL_MILLIS_MAX;
     }
 
-    /** Whether the owner is a session, that is: whether the znode is an ordinary ephemeral. */
+    /** Returns whether the owner value is a session id, which means that the znode is ephemeral. */
     public static boolean isSession(long owner) {
         return owner != PERSISTENT && owner != CONTAINER && !isTtl(owner);
     }

@@ -1,6 +1,6 @@
 package io.zookit.model;
 
-/** How a request can fail, with the number that travels in the reply header (client protocol, error codes). */
+/** The result codes of the client protocol, as sent in the response header. */
 public enum ErrorCode {
     OK(0),
     SYSTEM_ERROR(-1),
@@ -41,7 +41,7 @@ public enum ErrorCode {
         this.code = code;
     }
 
-    /** The number on the wire: 0 for {@link #OK}, negative for every failure. */
+    /** Returns the numeric code: 0 for {@link #OK} and a negative number for every error. */
     public int code() {
         return code;
     }

@@ -3,21 +3,21 @@ package io.zookit.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An identity or the expression that describes one: a scheme and a text that the scheme's plugin understands.
+ * An identity, or an ACL expression that matches identities. The plugin for the scheme interprets the id.
  *
- * @param scheme name of the authentication scheme, such as {@code digest}
- * @param id text in the scheme's own format, such as {@code user:hash}
+ * @param scheme the name of the authentication scheme, such as {@code digest}
+ * @param id the id in the scheme's own format, such as {@code user:hash}
  */
 public record Id(String scheme, String id) {
-    /** Everyone. */
+    /** The id that matches every client. */
     public static final Id ANYONE = new Id("world", "anyone");
 
-    /** Whether this identity passes every check. */
+    /** Returns whether this is a superuser identity, which passes every ACL check. */
     public boolean isSuper() {
         return scheme.equals("super");
     }
 
-    // Written out: the first call of what a record brings along costs a start 20 ms or more.
+    // Implemented by hand: the first call of a generated record method adds 20 ms or more to startup.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Id that && scheme.equals(that.scheme) && id.equals(that.id);

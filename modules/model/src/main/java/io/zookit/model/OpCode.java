@@ -2,7 +2,7 @@ package io.zookit.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a request asks for and what a transaction does, with the number that travels in both headers. */
+/** The types of request and transaction, with the numeric code used in request and transaction headers. */
 public enum OpCode {
     CREATE_SESSION(-10),
     CLOSE_SESSION(-11),
@@ -55,13 +55,13 @@ public enum OpCode {
         return table;
     }
 
-    /** The operation of a number from the wire, or {@code null} when there is none. */
+    /** Returns the operation for a numeric code, or {@code null} if the code is unknown. */
     public static @Nullable OpCode ofCode(int code) {
         int index = code - LOWEST;
         return index >= 0 && index < BY_CODE.length ? BY_CODE[index] : null;
     }
 
-    /** The number on the wire. */
+    /** Returns the numeric code used in headers. */
     public int code() {
         return code;
     }

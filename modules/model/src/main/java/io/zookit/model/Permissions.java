@@ -1,18 +1,18 @@
 package io.zookit.model;
 
-/** The five permissions of an ACL entry, as bits. */
+/** The five permission bits of an ACL entry. */
 public final class Permissions {
-    /** Read the data and list the children. */
+    /** Permission to read the data and list the children. */
     public static final int READ = 1;
-    /** Change the data. */
+    /** Permission to set the data. */
     public static final int WRITE = 2;
-    /** Create children. */
+    /** Permission to create children. */
     public static final int CREATE = 4;
-    /** Delete children. */
+    /** Permission to delete children. */
     public static final int DELETE = 8;
-    /** Change the ACL. */
+    /** Permission to set the ACL. */
     public static final int ADMIN = 16;
-    /** All five. */
+    /** All five permissions. */
     public static final int ALL = 31;
 
     private Permissions() {}

@@ -1,20 +1,20 @@
 package io.zookit.model;
 
 /**
- * The facts about a znode as they are stored in snapshots (wire format, record StatPersisted).
+ * The metadata of a znode as stored in snapshots (ZooKeeper's {@code StatPersisted} record).
  *
- * <p>Two fields differ from {@link Stat}: {@code cversion} counts child creations only, and {@code ephemeralOwner} is raw, so it
- * also marks containers and TTL znodes (see {@link EphemeralOwner}).
+ * <p>Two fields differ from {@link Stat}: {@code cversion} counts only child creations, and {@code ephemeralOwner} is
+ * the raw value, which also marks containers and TTL znodes (see {@link EphemeralOwner}).
  *
- * @param czxid zxid of the transaction that created the znode
- * @param mzxid zxid of the last change of its data
- * @param ctime creation time, milliseconds since 1970
- * @param mtime time of the last change of its data, milliseconds since 1970
- * @param version number of data changes
- * @param cversion number of children ever created; also the next sequential suffix
- * @param aversion number of ACL changes
- * @param ephemeralOwner raw owner
- * @param pzxid zxid of the last creation or deletion of a child
+ * @param czxid the zxid of the transaction that created the znode
+ * @param mzxid the zxid of the last data change
+ * @param ctime the creation time, in milliseconds since 1970
+ * @param mtime the time of the last data change, in milliseconds since 1970
+ * @param version the number of data changes
+ * @param cversion the number of children ever created, which is also the next sequence number
+ * @param aversion the number of ACL changes
+ * @param ephemeralOwner the raw owner value
+ * @param pzxid the zxid of the last creation or deletion of a child
  */
 public record PersistedStat(
         long czxid,
@@ -27,7 +27,7 @@ public record PersistedStat(
         long ephemeralOwner,
         long pzxid) {
 
-    /** The stat a client sees, given what the persisted form does not hold: the length of the data and the number of children. */
+    /** Returns the stat that clients see. The caller supplies the two values that are not stored in this record. */
     public Stat visible(int dataLength, int numChildren) {
         return new Stat(
                 czxid,

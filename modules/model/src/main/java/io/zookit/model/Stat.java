@@ -1,19 +1,20 @@
 package io.zookit.model;
 
 /**
- * The facts about a znode as a client sees them, in the order of the wire (client protocol, record Stat).
+ * The metadata of a znode as clients see it (the {@code Stat} record of the client protocol), with the fields in wire
+ * order.
  *
- * @param czxid zxid of the transaction that created the znode
- * @param mzxid zxid of the last change of its data
- * @param ctime creation time, milliseconds since 1970 by the leader's clock
- * @param mtime time of the last change of its data, same unit
- * @param version number of data changes
- * @param cversion number of child creations and deletions
- * @param aversion number of ACL changes
- * @param ephemeralOwner the session that owns an ephemeral znode, 0 for every other kind
- * @param dataLength bytes of data, 0 when there is none
- * @param numChildren children right now
- * @param pzxid zxid of the last creation or deletion of a child
+ * @param czxid the zxid of the transaction that created the znode
+ * @param mzxid the zxid of the last data change
+ * @param ctime the creation time on the leader's clock, in milliseconds since 1970
+ * @param mtime the time of the last data change, in the same unit
+ * @param version the number of data changes
+ * @param cversion the number of child creations and deletions
+ * @param aversion the number of ACL changes
+ * @param ephemeralOwner the id of the owning session for an ephemeral znode, otherwise 0
+ * @param dataLength the length of the data in bytes, or 0 if there is no data
+ * @param numChildren the current number of children
+ * @param pzxid the zxid of the last creation or deletion of a child
  */
 public record Stat(
         long czxid,

@@ -4,25 +4,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change, decided by the leader: applying the same transactions in the same order gives the same tree everywhere. Nothing
- * in it is left to be checked or looked up again (Zab: the primary broadcasts incremental state changes, not commands).
+ * A transaction: one state change that the leader has already validated. Applying the same transactions in the same
+ * order produces the same tree on every server. Applying one requires no further checks or lookups, because ZAB
+ * broadcasts incremental state changes rather than commands.
  *
- * <p>Byte arrays are shared, never copied, and must not be changed.
+ * <p>Byte arrays are shared without copying and must not be modified.
  */
 public sealed interface Txn {
-    /** The number under which the transaction travels and is stored. */
+    /** Returns the type code with which the transaction is sent and stored. */
     OpCode type();
 
     /**
-     * A new znode.
+     * Creates a znode.
      *
-     * @param type one of CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL; the kind of znode follows from it and from {@code ephemeral}
-     * @param path complete path, the sequential suffix included
-     * @param data the data, {@code null} for none (which a client can tell from empty)
-     * @param acl the complete list
-     * @param ephemeral whether the znode belongs to the session of the header; only with CREATE and CREATE2
-     * @param ttlMillis the time to live; 0 except with CREATE_TTL
-     * @param parentCversion the parent's persisted cversion after this change, or -1 when unknown (very old logs)
+     * @param type CREATE, CREATE2, CREATE_CONTAINER or CREATE_TTL; together with {@code ephemeral}, it determines the
+     *     kind of znode
+     * @param path the full path, including any sequence number
+     * @param data the data, or {@code null} for none (clients can distinguish this from empty data)
+     * @param acl the complete ACL
+     * @param ephemeral whether the session in the header owns the znode; only for CREATE and CREATE2
+     * @param ttlMillis the TTL for CREATE_TTL, otherwise 0
+     * @param parentCversion the parent's stored cversion after this change, or -1 if unknown (very old logs)
      */
     record Create(
             OpCode type,
@@ -35,29 +37,29 @@ public sealed interface Txn {
             implements Txn {}
 
     /**
-     * A znode goes.
+     * Deletes a znode.
      *
-     * @param type DELETE, or DELETE_CONTAINER when the server itself removes a container or TTL znode
-     * @param path the znode
+     * @param type DELETE, or DELETE_CONTAINER if the server itself deletes a container or TTL znode
+     * @param path the path of the znode
      */
     record Delete(OpCode type, String path) implements Txn {}
 
     /**
-     * New data.
+     * Sets the data of a znode.
      *
-     * @param type SET_DATA, or RECONFIG when the data is a new ensemble configuration
-     * @param path the znode
-     * @param data the data, {@code null} for none
-     * @param version the znode's version after this change
+     * @param type SET_DATA, or RECONFIG if the data is a new ensemble configuration
+     * @param path the path of the znode
+     * @param data the new data, or {@code null} for none
+     * @param version the znode's data version after this change
      */
     record SetData(OpCode type, String path, byte @Nullable [] data, int version) implements Txn {}
 
     /**
-     * A new ACL.
+     * Sets the ACL of a znode.
      *
-     * @param path the znode
-     * @param acl the complete list
-     * @param aversion the znode's aversion after this change
+     * @param path the path of the znode
+     * @param acl the complete new ACL
+     * @param aversion the znode's ACL version after this change
      */
     record SetAcl(String path, List<Acl> acl, int aversion) implements Txn {
         @Override
@@ -67,11 +69,11 @@ public sealed interface Txn {
     }
 
     /**
-     * A version check of a client that passed; changes nothing, and occurs only inside {@link Multi}. The server checks itself by
-     * {@link io.zookit.model.Check}.
+     * Records a successful version check of a client. It changes nothing and occurs only inside a {@link Multi}. For
+     * the server's internal assertions, see {@link io.zookit.model.Check}.
      *
-     * @param path the znode
-     * @param version the version that was found, plus one (as it has always been written)
+     * @param path the path of the znode
+     * @param version the version found plus one, as ZooKeeper's log format has it
      */
     record Check(String path, int version) implements Txn {
         @Override
@@ -81,9 +83,9 @@ public sealed interface Txn {
     }
 
     /**
-     * The session of the header begins.
+     * Creates the session named in the header.
      *
-     * @param timeoutMillis its negotiated timeout
+     * @param timeoutMillis the negotiated session timeout
      */
     record CreateSession(int timeoutMillis) implements Txn {
         @Override
@@ -93,10 +95,10 @@ public sealed interface Txn {
     }
 
     /**
-     * The session of the header ends.
+     * Closes the session named in the header.
      *
-     * @param paths its ephemerals, which go with it; {@code null} when they are not listed, as in old logs and when there are too many: then
-     *     every server removes those that the session owns
+     * @param paths the ephemeral znodes to delete with the session, or {@code null} if they are not listed (in old
+     *     logs, or if there are too many), in which case each server deletes those that the session owns
      */
     record CloseSession(@Nullable List<String> paths) implements Txn {
         @Override
@@ -106,9 +108,9 @@ public sealed interface Txn {
     }
 
     /**
-     * Several changes under one zxid, all or nothing: when one part is an {@link Rejected}, none is applied.
+     * Applies several changes atomically under one zxid. If any part is {@link Rejected}, none is applied.
      *
-     * @param parts the changes in order
+     * @param parts the changes, in order
      */
     record Multi(List<Txn> parts) implements Txn {
         @Override
@@ -116,7 +118,7 @@ public sealed interface Txn {
             return OpCode.MULTI;
         }
 
-        /** Whether some part was rejected, so that nothing is applied. */
+        /** Returns whether any part was rejected, in which case nothing is applied. */
         public boolean isRejected() {
             for (Txn part : parts) {
                 if (part instanceof Rejected) {
@@ -128,9 +130,10 @@ public sealed interface Txn {
     }
 
     /**
-     * A write that was rejected. It changes nothing but has its place in the order of all transactions.
+     * Records a rejected write. It changes nothing but has a position in the transaction order.
      *
-     * @param code the number of the {@link ErrorCode}; kept raw because old and foreign logs may hold others
+     * @param code the numeric {@link ErrorCode}; kept as a number because old logs and logs from other servers may
+     *     contain unknown codes
      */
     record Rejected(int code) implements Txn {
         @Override

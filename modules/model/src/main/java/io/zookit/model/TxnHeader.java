@@ -1,11 +1,11 @@
 package io.zookit.model;
 
 /**
- * What every transaction carries besides its own change (log and quorum format, record TxnHeader).
+ * The header of every transaction (the {@code TxnHeader} record of the log format and the quorum protocol).
  *
- * @param sessionId the session that asked for it, 0 when the server itself did
- * @param cxid the client's number of the request, 0 when the server itself asked
- * @param zxid its place in the order of all changes
- * @param timeMillis the leader's wall clock when it was prepared, milliseconds since 1970
+ * @param sessionId the session that requested the change, or 0 if the server initiated it
+ * @param cxid the client's request number, or 0 if the server initiated the change
+ * @param zxid the position in the order of all transactions
+ * @param timeMillis the leader's wall-clock time when it prepared the transaction, in milliseconds since 1970
  */
 public record TxnHeader(long sessionId, int cxid, long zxid, long timeMillis) {}

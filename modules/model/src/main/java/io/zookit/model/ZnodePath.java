@@ -3,26 +3,26 @@ package io.zookit.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules and arithmetic of znode paths. A path is a plain {@link String}: {@code /} for the root, else {@code /} before each
- * component and none at the end.
+ * Validates, splits and joins znode paths. A path is a plain {@link String}. The root is {@code /}; any other path has
+ * a {@code /} before each component and no trailing slash.
  */
 public final class ZnodePath {
     /** The root of the tree. */
     public static final String ROOT = "/";
-    /** Home of the server's own znodes. */
+    /** The parent of the server's own znodes. */
     public static final String ZOOKEEPER = "/zookeeper";
-    /** Home of quota limits and statistics. */
+    /** The parent of quota limits and usage statistics. */
     public static final String QUOTA = "/zookeeper/quota";
-    /** The znode that holds the ensemble's configuration text. */
+    /** The znode that holds the ensemble configuration. */
     public static final String CONFIG = "/zookeeper/config";
 
     private ZnodePath() {}
 
     /**
-     * Checks a complete path.
+     * Validates an absolute path.
      *
-     * @param path what the client sent; {@code null} when it sent none
-     * @return {@code null} when the path is legal, else one clause that says what is wrong and where
+     * @param path the path that the client sent, or {@code null} if it sent none
+     * @return {@code null} if the path is valid, otherwise a clause that describes the error and its position
      */
     public static @Nullable String problem(@Nullable String path) {
         if (path == null) {
@@ -67,23 +67,23 @@ public final class ZnodePath {
         return c <= '\u001f' || (c >= '\u007f' && c <= '\u009f') || (c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0';
     }
 
-    /** The parent of a legal path other than the root. */
+    /** Returns the parent of a valid path other than the root. */
     public static String parent(String path) {
         int slash = path.lastIndexOf('/');
         return slash == 0 ? ROOT : path.substring(0, slash);
     }
 
-    /** The last component of a legal path; empty for the root. */
+    /** Returns the last component of a valid path, or an empty string for the root. */
     public static String name(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** The path of the child called {@code name} under {@code parent}. */
+    /** Returns the path of the child {@code name} of {@code parent}. */
     public static String child(String parent, String name) {
         return parent.length() == 1 ? ROOT + name : parent + '/' + name;
     }
 
-    /** Whether {@code path} is one of the znodes that exist in every tree and may not be deleted (the root included). */
+    /** Returns whether {@code path} is the root or another znode that always exists and cannot be deleted. */
     public static boolean isReserved(String path) {
         return path.equals(ROOT) || path.equals(ZOOKEEPER) || path.equals(QUOTA) || path.equals(CONFIG);
     }

@@ -1,14 +1,15 @@
 /**
- * The values every part of the server speaks in.
+ * Value types shared by all parts of the server.
  *
- * <pre>
- *   ZnodePath  names a znode          Zxid    orders every change
- *   Stat       what a client sees     Acl     who may do what, as (permissions, Id)
- *   PersistedStat  what is stored     Txn     one change, decided, with everything needed to apply it again
- *   OpCode     what a client asks     ErrorCode  how it can fail
- * </pre>
+ * <ul>
+ *   <li>{@code ZnodePath} and {@code Zxid}: znode paths and transaction ids
+ *   <li>{@code Stat} and {@code PersistedStat}: znode metadata, as clients see it and as it is stored
+ *   <li>{@code Acl}, {@code Id} and {@code Permissions}: access control
+ *   <li>{@code Txn}: a state change, with everything needed to replay it
+ *   <li>{@code OpCode} and {@code ErrorCode}: request types and result codes
+ * </ul>
  *
- * All types are immutable by convention: byte arrays handed to them are never changed afterwards.
+ * <p>All types are immutable by convention: a byte array passed to one must not be modified afterwards.
  */
 @NullMarked
 package io.zookit.model;
