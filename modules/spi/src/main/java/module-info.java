@@ -1,6 +1,6 @@
 /**
- * The contracts a plugin implements: one package for each kind, and the few types they share. A plugin needs this module, the
- * model and slf4j, and provides one of the provider interfaces named here.
+ * The service provider interfaces (SPI) that plugins implement, with one package for each kind of plugin and one for
+ * shared types. A plugin depends on this module, the model and slf4j, and provides one of the provider interfaces.
  */
 module io.zookit.spi {
     requires transitive io.zookit.model;

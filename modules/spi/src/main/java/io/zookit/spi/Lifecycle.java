@@ -1,25 +1,28 @@
 package io.zookit.spi;
 
 /**
- * The life of a plugin that has threads, files, pools or connections: an authentication scheme or an identity grant implements this
- * beside the contract of its kind. Transport, consensus and storage have a life by their own contracts, and a session expiry needs none.
+ * Start and stop callbacks for a plugin that owns threads, files, pools or connections. An authentication scheme or
+ * identity grant implements this in addition to the interface of its kind. Transport, consensus and storage interfaces
+ * have their own lifecycle methods, and session expiry needs none.
  *
- * <p>It is an interface of its own, so that a plugin without a life implements nothing, and a method that a plugin has anyway gets no
- * new meaning.
+ * <p>This is a separate interface so that plugins without resources implement nothing, and so that a method that a
+ * plugin happens to have does not become a callback.
  */
 public interface Lifecycle extends AutoCloseable {
     /**
-     * Begins. Called once, by the thread that starts the server, when all plugins have been made and before any client is served.
-     * What the plugin needs is looked for here: a file that is missing should stop the start, not the first login.
+     * Starts the plugin. Called once by the startup thread, after all plugins are created and before any client is
+     * served. Check required resources here: a missing file should fail startup rather than the first login.
      *
-     * @throws SettingException when a setting turns out to be of no use; made by {@link Settings#invalid}, it names the line to change
-     * @throws Exception when the plugin cannot work. The server does not start, and prints the message, which holds no secret
+     * @throws SettingException if a setting is unusable; an exception from {@link Settings#invalid} names the line to
+     *     change
+     * @throws Exception if the plugin cannot work; startup fails and the server prints the message, which must not
+     *     contain secrets
      */
     void start() throws Exception;
 
     /**
-     * Ends, and returns when the plugin's threads have ended. Called once, when no client is served any more; also after a
-     * {@link #start} that failed, or that was never reached. What it throws is logged. The server waits for it no longer than five seconds.
+     * Stops the plugin and waits for its threads to end. Called once, after the server has stopped serving clients,
+     * even if {@link #start} failed or was never called. The server logs any exception and waits at most five seconds.
      */
     @Override
     void close();

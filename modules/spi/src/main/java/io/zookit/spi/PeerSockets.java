@@ -8,28 +8,31 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * Where the sockets between the servers of an ensemble come from. Injected, so that a test can keep ports for its servers and cut the
- * links between them. Safe for all threads.
+ * A factory for the sockets between the servers of an ensemble. It is injected so that tests can reserve ports and
+ * partition the network. Thread-safe.
  */
 public interface PeerSockets {
     /**
      * Opens a listening socket.
      *
-     * @param address of this server, resolved
-     * @throws IOException when the address cannot be bound
+     * @param address the resolved address of this server
+     * @throws IOException if the address cannot be bound
      */
     ServerSocket listen(InetSocketAddress address) throws IOException;
 
     /**
-     * Opens a link.
+     * Connects to another server.
      *
-     * @param address of the other server, with a host that was resolved just now
-     * @param timeoutMillis how long that may take
-     * @throws IOException when the other server does not answer within the time
+     * @param address the freshly resolved address of the other server
+     * @param timeoutMillis the connect timeout
+     * @throws IOException if the connection fails or times out
      */
     Socket dial(InetSocketAddress address, int timeoutMillis) throws IOException;
 
-    /** The sockets of the machine, without encryption. They have channels, so that a link needs no thread that waits until it can be written. */
+    /**
+     * Returns a factory for plain, unencrypted TCP sockets. The sockets have channels, so a link does not need a thread
+     * that blocks until the socket is writable.
+     */
     static PeerSockets plain() {
         return new PeerSockets() {
             @Override

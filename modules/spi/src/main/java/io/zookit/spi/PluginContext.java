@@ -5,37 +5,50 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 
-/** Everything impure a plugin may use. A plugin reads no other clock, random source, directory or setting. */
+/**
+ * A plugin's access to its environment. A plugin must not use any other clock, random source, directory or settings.
+ */
 public interface PluginContext {
-    /** The plugin's own settings. */
+    /** Returns the plugin's own settings. */
     Settings settings();
 
-    /** The server's clock. */
+    /** Returns the server's clock. */
     ServerClock clock();
 
-    /** The server's random source; not for secrets. To be used by one thread at a time. */
+    /** Returns the server's random source. It is not thread-safe and must not be used to generate secrets. */
     RandomGenerator random();
 
-    /** A factory for the plugin's threads. They are daemons named {@code zookit-<server>-<role>}; the plugin ends and joins them. */
+    /**
+     * Returns a factory for the plugin's threads. They are daemon threads named {@code zookit-<server>-<role>}. The
+     * plugin must stop and join them.
+     */
     ThreadFactory threads(String role);
 
-    /** Where a consensus gets its sockets to other servers. The machine's own, unless the program that embeds the server gave others. */
+    /**
+     * Returns the factory that a consensus plugin uses for sockets to other servers. It creates plain TCP sockets
+     * unless the application that embeds the server supplies another factory.
+     */
     default PeerSockets peerSockets() {
         return PeerSockets.plain();
     }
 
     /**
-     * Has monitoring tell a number that only this plugin knows. Called while the plugin is made.
+     * Registers a source for a metric that only this plugin can measure. Call this while the plugin is being created.
      *
-     * @param metric a name of the server's, such as {@code unsuccessful_handshake}; one that it does not know is left out. What several plugins
-     *     tell under one name is added up, or the least of it counts where only that means something
-     * @param number the number at the moment, {@link Double#NaN} for none; fast, asked by any thread, from now until the server has ended
+     * @param metric the name of one of the server's metrics, such as {@code unsuccessful_handshake}; unknown names are
+     *     ignored. Values that several plugins register under one name are summed, or their minimum is used if a sum is
+     *     meaningless
+     * @param number supplies the current value, or {@link Double#NaN} for none; must be fast and thread-safe, and is
+     *     called until the server has stopped
      */
     default void measure(String metric, DoubleSupplier number) {}
 
-    /** Where snapshots and small values live ({@code dataDir}). Only storage plugins write there. */
+    /** Returns the directory for snapshots and small values ({@code dataDir}). Only storage plugins write to it. */
     Path dataDirectory();
 
-    /** Where the transaction log lives ({@code dataLogDir}, by default the same). Only storage plugins write there. */
+    /**
+     * Returns the directory for the transaction log ({@code dataLogDir}, which defaults to {@code dataDir}). Only
+     * storage plugins write to it.
+     */
     Path logDirectory();
 }

@@ -1,21 +1,21 @@
 package io.zookit.spi;
 
 /**
- * The kinds of plugin a server is made of. A further minor version may have further kinds: a server gives no plugin a kind, so that no
- * {@code switch} of a plugin meets one it does not know.
+ * The kinds of plugin that make up a server. A later minor version may add kinds. This is compatible because the server
+ * never passes a kind to a plugin, so a plugin's {@code switch} never receives an unknown one.
  */
 public enum PluginKind {
-    /** Carries bytes between clients and the pipeline. Exactly one is chosen. */
+    /** Transfers bytes between clients and the request pipeline. Exactly one is selected. */
     TRANSPORT("transport"),
-    /** Decides when a transaction counts. Exactly one is chosen. */
+    /** Decides when a transaction is committed. Exactly one is selected. */
     CONSENSUS("consensus"),
-    /** Keeps the log, the snapshots and a few small values. Exactly one is chosen. */
+    /** Stores the transaction log, the snapshots and a few small values. Exactly one is selected. */
     STORAGE("storage"),
-    /** Knows who a client is. Several are chosen; their order is the order of asking. */
+    /** Authenticates clients. Several can be selected, and they are consulted in the configured order. */
     AUTH("auth"),
-    /** Names the sessions that have been silent for too long. Exactly one is chosen. */
+    /** Detects sessions that have timed out. Exactly one is selected. */
     SESSION("session"),
-    /** Brings the server's numbers to where people watch them. None, one or several are chosen. */
+    /** Exports metrics or provides a management interface. Any number can be selected, including none. */
     METRICS("metrics");
 
     private final String word;
@@ -24,7 +24,10 @@ public enum PluginKind {
         this.word = word;
     }
 
-    /** The word in configuration keys: {@code plugin.<word>} chooses, {@code <word>.<id>.<name>} is a setting. */
+    /**
+     * Returns the name of this kind in configuration keys: {@code plugin.<word>} selects a plugin, and
+     * {@code <word>.<id>.<name>} is a plugin setting.
+     */
     public String word() {
         return word;
     }

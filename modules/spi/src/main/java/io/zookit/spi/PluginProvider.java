@@ -3,31 +3,35 @@ package io.zookit.spi;
 import java.util.List;
 
 /**
- * How the kernel gets a plugin. A plugin's module says {@code provides <sub-interface of its kind> with <its provider>} and its
- * jar repeats that under {@code META-INF/services}; the provider has a public constructor without arguments.
+ * The factory through which the kernel discovers and creates a plugin. The plugin's module declares {@code provides
+ * <sub-interface of its kind> with <its provider>}, and its jar lists the same provider under
+ * {@code META-INF/services}. The provider must have a public no-argument constructor.
  *
- * <p>The kernel calls all methods from its start thread. Neither the constructor nor {@link #create} does any input or output:
- * a product that has a life begins it when it is started, by a method of its contract or by {@link Lifecycle}.
+ * <p>The kernel calls all methods on the startup thread. Neither the constructor nor {@link #create} may perform I/O. A
+ * plugin acquires its resources when it is started, through the interface of its kind or through {@link Lifecycle}.
  *
- * @param <T> what the plugin makes
+ * @param <T> the type that the provider creates
  */
 public interface PluginProvider<T> {
-    /** The name by which configuration chooses this plugin; unique within its kind; lower case letters, digits and dashes. */
+    /**
+     * Returns the name that selects this plugin in the configuration. It must be unique within the kind and consist of
+     * lowercase letters, digits and dashes.
+     */
     String id();
 
-    /** What the plugin is. The sub-interface of each kind answers this. */
+    /** Returns the kind of plugin. The sub-interface of each kind implements this method. */
     PluginKind kind();
 
-    /** The settings the plugin understands. A setting under its prefix that is not in this list stops the start. */
+    /** Returns the settings that the plugin supports. Any other setting under its prefix fails startup. */
     default List<Setting> settings() {
         return List.of();
     }
 
     /**
-     * Makes the plugin.
+     * Creates the plugin.
      *
-     * @param context its surroundings, the same for the whole life of what is made
-     * @throws SettingException when a setting has a value the plugin cannot use
+     * @param context the plugin's environment, valid for the plugin's lifetime
+     * @throws SettingException if a setting has an invalid value
      */
     T create(PluginContext context);
 }

@@ -1,22 +1,25 @@
 package io.zookit.spi;
 
-/** The two times a server reads. Injected everywhere, so that a test or a simulation can be the clock. Safe for all threads. */
+/**
+ * The server's wall clock and monotonic clock. It is injected everywhere so that tests and simulations can control
+ * time. Thread-safe.
+ */
 public interface ServerClock {
     /**
-     * Milliseconds since 1970. May jump; for what people and znodes show, and to compare with a date that came from outside, such as
-     * the end of a token.
+     * Returns the wall-clock time in milliseconds since 1970, which may jump. Use it for displayed times, znode
+     * timestamps, and comparisons with external dates such as the expiry of a token.
      */
     long wallMillis();
 
-    /** Nanoseconds from an arbitrary start. Never goes back; all deadlines and durations use it. */
+    /** Returns nanoseconds since an arbitrary origin. The value never decreases; use it for deadlines and durations. */
     long monotonicNanos();
 
-    /** {@link #monotonicNanos} in milliseconds. */
+    /** Returns {@link #monotonicNanos} in milliseconds. */
     default long monotonicMillis() {
         return monotonicNanos() / 1_000_000;
     }
 
-    /** The clock of the machine. */
+    /** Returns the system clock. */
     static ServerClock system() {
         return new ServerClock() {
             @Override

@@ -1,12 +1,10 @@
 package io.zookit.spi;
 
-/** A setting has a value that cannot be used. The message says where it was written, what it says and what was expected. */
+/** Thrown if a setting has an invalid value. The message gives its location, the value, and what was expected. */
 public final class SettingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message one line: place, key, value, expectation
-     */
+    /** @param message one line with the location, the key, the value and what was expected */
     public SettingException(String message) {
         super(message);
     }

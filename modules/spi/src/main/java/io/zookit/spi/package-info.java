@@ -1,4 +1,4 @@
-/** What all kinds of plugin share: how one is found, configured and given its surroundings. */
+/** Types shared by all kinds of plugin, for discovery, configuration, lifecycle and access to the environment. */
 @NullMarked
 package io.zookit.spi;
 

@@ -3,32 +3,32 @@ package io.zookit.spi.auth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client proving who it is, in one or more steps. Used by one thread at a time, and forgotten when it has come to an end, when
- * the client begins anew with another scheme, or when its connection is gone.
+ * One authentication attempt of one client, in one or more steps. Used by one thread at a time. The server discards the
+ * exchange when it completes, when the client starts over with another scheme, or when the connection closes.
  */
 public interface AuthExchange {
     /**
-     * Takes what the client sent.
+     * Processes one packet from the client.
      *
-     * @param credentials the bytes of its packet, empty when it sent none
-     * @return what follows from it
+     * @param credentials the bytes that the client sent, or an empty array if it sent none
+     * @return the outcome of this step
      */
     AuthStep step(byte[] credentials);
 
     /**
-     * What the client is sent together with its success, for mechanisms in which the server has the last word. Asked once, after
-     * {@link #step} has answered with {@link AuthStep.Identities}.
+     * Returns the token to send with the success response, for mechanisms in which the server sends the last message.
+     * Called once, after {@link #step} has returned {@link AuthStep.Identities}.
      *
-     * @return {@code null} for nothing
+     * @return the token, or {@code null} for none
      */
     default byte @Nullable [] finalToken() {
         return null;
     }
 
     /**
-     * Whether a client that was denied may be right at another server. Then its connection is closed without an answer, so that its library goes on
-     * to the next server with its session; an answer would end the session. Asked once, after {@link #step} has answered with
-     * {@link AuthStep.Denied}.
+     * Returns whether a denied client should retry on another server. If so, the server closes the connection without a
+     * response, and the client library reconnects elsewhere with its session. A failure response would end the session.
+     * Called once, after {@link #step} has returned {@link AuthStep.Denied}.
      */
     default boolean sendsElsewhere() {
         return false;

@@ -4,46 +4,52 @@ import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
 
 /**
- * One authentication scheme: how clients prove who they are, and which ACL entries mean them.
+ * An authentication scheme, which authenticates clients and matches their identities against ACL entries.
  *
- * <p>{@link #begin} and the exchange run on threads that the server keeps for this scheme, and may take their time. After a few
- * seconds the server denies the client and interrupts the thread; a scheme that ignores the interrupt has fewer threads from then on.
- * All other methods are pure, fast, and may be called by any thread: they run for every request. Whatever is thrown by any method
- * denies the request; it never skips a check. The log then names the scheme and the place in its code, and not the message, which
- * could hold credentials.
+ * <p>{@link #begin} and the exchange run on threads dedicated to this scheme, and may block. After a few seconds the
+ * server denies the client and interrupts the thread. A scheme that ignores the interrupt is left with fewer threads.
  *
- * <p>A scheme that has threads, files or pools also implements {@link io.zookit.spi.Lifecycle}.
+ * <p>All other methods run for every request. They must be fast, thread-safe and free of side effects.
+ *
+ * <p>An exception from any method denies the request; it never skips a check. The server logs the scheme and the code
+ * location, but not the exception message, which could contain credentials.
+ *
+ * <p>A scheme that owns threads, files or pools also implements {@link io.zookit.spi.Lifecycle}.
  */
 public interface AuthScheme {
     /**
-     * The scheme's name in ACLs and auth packets, such as {@code digest}: always the same, and known before the scheme is started. Two
-     * chosen plugins with one name stop the start. The names {@code auth} and {@code super} belong to the server.
+     * Returns the scheme's name in ACLs and auth packets, such as {@code digest}. The name must be constant and
+     * available before the scheme is started. Startup fails if two selected plugins use the same name. The names
+     * {@code auth} and {@code super} are reserved.
      */
     String scheme();
 
-    /** The identities every connection has from the start, without asking for them; usually none. */
+    /** Returns the identities that a connection has without sending credentials; usually none. */
     default List<String> initialIdentities(PeerFacts peer) {
         return List.of();
     }
 
-    /** Begins to authenticate a client that sent credentials of this scheme. */
+    /** Starts an exchange with a client that sent credentials for this scheme. */
     AuthExchange begin(PeerFacts peer);
 
-    /** Whether {@code id} is well formed as the id of an ACL entry of this scheme. */
+    /** Returns whether {@code id} is well formed for an ACL entry of this scheme. */
     boolean valid(String id);
 
     /**
-     * Whether an ACL entry means a client.
+     * Returns whether an ACL entry matches a client's identity.
      *
-     * @param identity an identity of this scheme that the client has
+     * @param identity one of the client's identities in this scheme
      * @param expression the id of an ACL entry of this scheme
      */
     boolean matches(String identity, String expression);
 
-    /** Whether the scheme {@code auth} in a new ACL stands for this scheme's identities: true when they prove who the client is. */
+    /**
+     * Returns whether an {@code auth} entry in a new ACL expands to the client's identities in this scheme. Return true
+     * if these identities are authenticated.
+     */
     boolean expandsAuth();
 
-    /** The part of an identity that may be shown to others: never a secret. */
+    /** Returns the part of an identity that may be shown to others. It must not contain a secret. */
     default String userName(String identity) {
         return identity;
     }

@@ -6,35 +6,38 @@ import java.util.function.BooleanSupplier;
 /** The outcome of one step of an {@link AuthExchange}. */
 public sealed interface AuthStep {
     /**
-     * The client is to answer this challenge. Its next packet of the scheme is the next step of the same exchange.
+     * A challenge to which the client must respond. The client's next packet for this scheme is the next step of the
+     * same exchange.
      *
-     * <p>The client libraries of ZooKeeper show a challenge only to their SASL code, so an exchange of several steps is for the scheme
-     * {@code sasl}, which gets what clients send in sasl requests. In the reply to an auth packet the token follows the header, where
-     * these libraries do not look.
+     * <p>ZooKeeper's client libraries pass challenges only to their SASL code. Multi-step exchanges are therefore
+     * useful only for the {@code sasl} scheme, which receives the payload of SASL requests. In the response to an auth
+     * packet the token follows the header, where these libraries ignore it.
      *
-     * @param token what is sent to it
+     * @param token the challenge to send to the client
      */
     record Continue(byte[] token) implements AuthStep {}
 
     /**
-     * The client has proved itself. Identities add up over the life of a connection; a further proof of the same identity takes the
-     * place of the earlier one.
+     * Successful authentication. Identities accumulate over the lifetime of a connection, and authenticating again with
+     * the same identity replaces the earlier result.
      *
-     * @param ids its identities of this scheme, in the form in which {@code auth:} in a new ACL writes them down. None for credentials
-     *     that were good once: the client gets no identity and keeps its connection. Client libraries send all credentials again after
-     *     each reconnect, also those that have expired since, and one {@link Denied} would end the session
-     * @param lasts whether the client still has these identities: asked for each request and each watch event of the client until it
-     *     says no for the first time, which is final. Pure, fast, and without files or network, as {@link AuthScheme#matches}
+     * @param ids the client's identities in this scheme, in the form that {@code auth:} writes into a new ACL. Use an
+     *     empty list for expired credentials: the client then gains no identity but keeps its connection. Client
+     *     libraries resend all credentials after every reconnect, including expired ones, and a single {@link Denied}
+     *     would end the session
+     * @param lasts reports whether the identities are still valid. Called for every request and watch event of the
+     *     client until it first returns false, which is final. Like {@link AuthScheme#matches}, it must be fast and
+     *     free of side effects and I/O
      */
     record Identities(List<String> ids, BooleanSupplier lasts) implements AuthStep {
         private static final BooleanSupplier WHILE_CONNECTED = Identities::yes;
 
-        /** Identities that last as long as the connection. */
+        /** Creates identities that are valid for the lifetime of the connection. */
         public Identities(List<String> ids) {
             this(ids, WHILE_CONNECTED);
         }
 
-        /** A single identity that lasts as long as the connection. */
+        /** Creates a single identity that is valid for the lifetime of the connection. */
         public Identities(String id) {
             this(List.of(id));
         }
@@ -45,9 +48,9 @@ public sealed interface AuthStep {
     }
 
     /**
-     * The client has not proved itself; the connection is closed, and client libraries give up their session.
+     * Failed authentication. The server closes the connection, and client libraries abandon their session.
      *
-     * @param reason for the server's log; never holds credentials
+     * @param reason the text for the server's log; must not contain credentials
      */
     record Denied(String reason) implements AuthStep {}
 }

@@ -4,15 +4,15 @@ import io.zookit.model.Id;
 import java.util.List;
 
 /**
- * Gives clients further identities because of those they have proved: this is how a superuser comes about, whatever scheme
- * proved who it is. Pure and fast; any thread.
+ * Grants additional identities to a client based on its authenticated ones. This is how a client becomes a superuser,
+ * whichever scheme authenticated it. Implementations must be fast, thread-safe and free of side effects.
  */
 public interface IdentityGrant {
     /**
-     * The further identities of a client.
+     * Returns the additional identities of a client.
      *
-     * @param identities what it has proved so far
-     * @return what it gets on top; empty for almost everyone
+     * @param identities the identities authenticated so far
+     * @return the identities to add; empty for most clients
      */
     List<Id> grant(List<Id> identities);
 }

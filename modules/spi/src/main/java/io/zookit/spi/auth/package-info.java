@@ -1,4 +1,4 @@
-/** Authentication: who a client is, and whether an ACL entry means it. */
+/** Interfaces for authentication plugins, which identify clients and match them against ACL entries. */
 @NullMarked
 package io.zookit.spi.auth;
 

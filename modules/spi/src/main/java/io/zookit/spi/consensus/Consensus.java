@@ -4,45 +4,53 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Decides when a transaction counts. It drives the {@link Replica} of its server: it tells the role, has transactions logged and
- * says up to which zxid they are committed.
+ * Decides when a transaction is committed. It drives the local {@link Replica}: it reports role changes, passes
+ * transactions to the log, and reports the highest committed zxid.
  *
- * <p>The order of one transaction, where this server leads: {@link #propose} → {@link Replica#log} → {@link #logged} →
- * {@link Replica#committed}. Nothing that promises durability leaves the server before {@link #logged} has said so (Zab: an
- * acknowledgement follows the write to disk).
+ * <p>On a leader, each transaction passes through {@link #propose}, {@link Replica#log}, {@link #logged} and
+ * {@link Replica#committed}, in that order. No message that promises durability may leave the server before the call of
+ * {@link #logged}, because ZAB requires the write to disk to precede the acknowledgment.
  */
 public interface Consensus extends AutoCloseable {
     /**
-     * Begins. The replica's state holds everything up to {@code lastZxid}.
+     * Starts the consensus. The replica's state includes every transaction up to {@code lastZxid}.
      *
-     * @param replica this server's side
-     * @param lastZxid the newest zxid in log and state, 0 for none
+     * @param replica the local replica
+     * @param lastZxid the newest zxid in the log and the state, or 0 if there is none
      */
     void start(Replica replica, long lastZxid);
 
     /**
-     * Proposes a transaction. Called by the owner of the replicated state while {@link Role#LEADING}; must not block.
+     * Proposes a transaction. Called by the state thread (the thread that currently owns the replicated state) while
+     * the role is {@link Role#LEADING}. Must not block.
      *
-     * @param zxid the one after the last proposed
-     * @param record the transaction's bytes; never changed afterwards
+     * @param zxid the zxid that follows the last proposed one
+     * @param record the serialized transaction, which is never modified afterwards
      */
     void propose(long zxid, byte[] record);
 
     /**
-     * Proposes a transaction whose bytes lie in a part of an array. Like {@link #propose(long, byte[])}, but the array is the caller's
-     * again when this returns. Only {@link Replica#log(long, byte[], int, int)} may be handed the same part of it meanwhile.
+     * Like {@link #propose(long, byte[])}, for a transaction in a range of an array. The caller may reuse the array
+     * after this method returns. During the call, the range may be passed only to
+     * {@link Replica#log(long, byte[], int, int)}.
      *
-     * @param offset where the transaction begins
-     * @param length its bytes
+     * @param offset the start of the transaction in the array
+     * @param length the length of the transaction in bytes
      */
     default void propose(long zxid, byte[] bytes, int offset, int length) {
         propose(zxid, Arrays.copyOfRange(bytes, offset, offset + length));
     }
 
-    /** Everything up to {@code zxid} is durable in the local log. Called by the log thread, once for each group. */
+    /**
+     * Reports that every transaction up to {@code zxid} is durable in the local log. Called by the log thread, once for
+     * each group of transactions that it syncs.
+     */
     void logged(long zxid);
 
-    /** The word after {@code Mode:} in the answer to {@code srvr}, such as {@code standalone} or {@code leader}. Any thread. */
+    /**
+     * Returns the value of {@code Mode:} in the response to {@code srvr}, such as {@code standalone} or {@code leader}.
+     * Thread-safe.
+     */
     String mode();
 
     /**
@@ -53,7 +61,7 @@ public interface Consensus extends AutoCloseable {
         return List.of();
     }
 
-    /** Stops taking part. Idempotent. */
+    /** Stops participating in the consensus protocol. Idempotent. */
     @Override
     void close();
 }

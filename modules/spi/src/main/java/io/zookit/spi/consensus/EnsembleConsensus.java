@@ -4,47 +4,53 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The consensus of several servers: what a {@link Consensus} offers beyond ordering the writes of this server alone. Its replica is an
- * {@link EnsembleReplica}.
+ * A {@link Consensus} among several servers. Its replica is an {@link EnsembleReplica}.
  *
- * <p>The order of one transaction, on every server: {@link Replica#log} → {@link #logged} → {@link Replica#committed}. Where this
- * server leads, {@link #propose} comes first; elsewhere a client's write goes away with {@link #forward} and comes back as a
- * transaction with the same session and cxid.
+ * <p>On every server, a transaction passes through {@link Replica#log}, {@link #logged} and {@link Replica#committed},
+ * in that order. On the leader, {@link #propose} comes first. A learner (a follower or an observer) sends a client's
+ * write to the leader with {@link #forward} and receives it back as a transaction with the same session id and cxid.
  *
- * <p>Nothing here blocks or fails; what does not fit the role any more is dropped, and {@link Replica#roleChanged} tells why. Any
- * thread, unless a method says otherwise.
+ * <p>The methods neither block nor fail. A call that no longer fits the current role is dropped, and
+ * {@link Replica#roleChanged} reports the role change. The methods are thread-safe unless documented otherwise.
  */
 public interface EnsembleConsensus extends Consensus {
     /**
-     * Begins.
+     * Starts the consensus.
      *
      * @param replica an {@link EnsembleReplica}
-     * @throws IllegalStateException when the replica is one of a server that runs alone
+     * @throws IllegalStateException if the replica belongs to a standalone server
      */
     @Override
     void start(Replica replica, long lastZxid);
 
-    /** While following or observing: hands a client's request to the leader, a sync too. Called in the order of the requests. */
+    /** Forwards a client's write or sync request to the leader. Call only on a learner, in request order. */
     void forward(ForwardedRequest request);
 
-    /** While leading: a client of this server wants to read what every earlier write left. {@link EnsembleReplica#synced} follows. */
+    /**
+     * Starts a sync for a client of this server, so that the client can read the result of every earlier write.
+     * {@link EnsembleReplica#synced} reports completion. Call only on the leader.
+     */
     void sync();
 
-    /** While leading: a learner's client wants the same; the learner is told. */
+    /** Starts a sync for a client of a learner. The learner is notified on completion. Call only on the leader. */
     void syncFor(long learner);
 
-    /** While following or observing: asks whether a session may go on here. {@link EnsembleReplica#revalidated} follows. */
+    /**
+     * Requests that the leader check whether a session may resume on this server. {@link EnsembleReplica#revalidated}
+     * delivers the result. Call only on a learner.
+     */
     void revalidate(long sessionId, int timeoutMillis);
 
-    /** While leading: the answer to {@link EnsembleReplica#revalidate}. */
+    /** Responds to {@link EnsembleReplica#revalidate}. Call only on the leader. */
     void revalidated(long learner, long sessionId, boolean valid);
 
-    /** While following or observing: a session showed itself, or was opened; the leader hears of it. */
+    /** Reports a new or active session to the leader so that the session does not expire. Call only on a learner. */
     void touched(long sessionId, int timeoutMillis);
 
     /**
-     * While following or observing: requests that the leader restart the timeout of these sessions. The leader's replica receives
-     * {@link EnsembleReplica#leasesRequested}, and {@link EnsembleReplica#leasesRenewed} follows here.
+     * Requests that the leader restart the timeout of these sessions. The leader's replica receives
+     * {@link EnsembleReplica#leasesRequested}, and {@link EnsembleReplica#leasesRenewed} delivers the result here. Call
+     * only on a learner.
      *
      * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
      */
@@ -53,8 +59,9 @@ public interface EnsembleConsensus extends Consensus {
     }
 
     /**
-     * While leading: the response to {@link EnsembleReplica#leasesRequested}. The consensus delivers it to the learner once a quorum has confirmed,
-     * after this call, that this server still leads. It does not wait for the log.
+     * Responds to {@link EnsembleReplica#leasesRequested}. The consensus delivers the response to the learner once a
+     * quorum has confirmed, after this call, that this server still leads. It does not wait for the log. Call only on
+     * the leader.
      *
      * @param refused the ids of the sessions that were not renewed
      * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
@@ -64,7 +71,8 @@ public interface EnsembleConsensus extends Consensus {
     }
 
     /**
-     * While leading: like {@link #confirmLeasesFor}, for the clients of this server. {@link EnsembleReplica#leasesRenewed} follows here.
+     * Like {@link #confirmLeasesFor}, for the clients of this server. {@link EnsembleReplica#leasesRenewed} delivers
+     * the result. Call only on the leader.
      *
      * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
      */
@@ -73,47 +81,53 @@ public interface EnsembleConsensus extends Consensus {
     }
 
     /**
-     * While leading: what a client's request for other members comes to. What is proposable is written down as a transaction of the type
-     * reconfig that sets the data of {@code /zookeeper/config} to the answer's text, its version to -1, and is given to {@link #propose}
-     * like any other, before the next question: the consensus knows it by its type. It counts from its commit, and
-     * {@link EnsembleReplica#membershipChanged} follows on every server.
+     * Validates a reconfiguration request and computes the new membership. Call only on the leader.
      *
-     * <p>Everything about a request is checked here but whether this client may: that is asked after it.
+     * <p>The caller encodes an accepted request as a reconfig transaction that sets the data of
+     * {@code /zookeeper/config} to the returned text and its version to -1. It must pass the transaction to
+     * {@link #propose} before calling this method again; the consensus recognizes the transaction by its type. The
+     * change takes effect on commit, and every server then receives {@link EnsembleReplica#membershipChanged}.
      *
-     * @param request what is asked for
-     * @param zxid of the transaction that will carry it; the version of the ensemble to be
+     * <p>This method checks everything except the client's permissions, which the caller checks afterwards.
+     *
+     * @param request the requested change
+     * @param zxid the zxid of the transaction that will carry the change, which becomes the new configuration version
      */
     MembershipAnswer changeMembers(MembershipRequest request, long zxid);
 
     /**
-     * Tells where the ensemble stands, for people and monitoring. Nothing is told any more when the consensus has ended.
+     * Reports the status of the ensemble for monitoring. Nothing is reported after the consensus has stopped.
      *
-     * @param taker called once, soon, by a thread of the consensus; does not block
+     * @param taker called once, promptly, on a thread of the consensus; must not block
      */
     void facts(Consumer<EnsembleFacts> taker);
 
     /**
-     * Tells of the observers that follow this server, as {@link #facts} does of the ensemble. None are told of unless a consensus says otherwise.
+     * Reports the observers connected to this server, in the same way as {@link #facts}. The default implementation
+     * reports none.
      *
-     * @param reset whether what was counted for each of them begins anew, after it was told
+     * @param reset whether to reset each observer's counters after reporting them
      */
     default void observers(boolean reset, Consumer<List<ObserverFacts>> taker) {
         taker.accept(List.of());
     }
 
-    /** The answer to {@link EnsembleReplica#reload}: the state is the one of the newest snapshot and the log after it. */
+    /**
+     * Reports that {@link EnsembleReplica#reload} has rebuilt the state from the newest snapshot and the log after it.
+     */
     void stateReloaded();
 
-    /** A snapshot has been completed: learners may be waiting for one. */
+    /** Reports that a snapshot is complete. Learners may be waiting for one. */
     void snapshotTaken();
 
     /**
-     * A round of the replica is over, in which it may have called {@link #propose}, {@link #forward}, {@link #sync}, {@link #syncFor},
-     * {@link #revalidate}, {@link #revalidated}, {@link #touched} or a method for leases. What that has left to the consensus can be done on this thread, so that none has
-     * to be woken for it. The replica may be called meanwhile, {@link Replica#roleChanged} included.
+     * Reports the end of a replica cycle, in which the replica may have called {@link #propose}, {@link #forward},
+     * {@link #sync}, {@link #syncFor}, {@link #revalidate}, {@link #revalidated}, {@link #touched} or a lease method.
+     * The consensus may do the resulting work on the calling thread, which avoids waking another thread. It may call
+     * the replica during this method, including {@link Replica#roleChanged}.
      *
-     * <p>A replica that calls this does so after each of its rounds, and makes those calls in no other place. For one that never does, the consensus
-     * wakes a thread of its own.
+     * <p>A replica that uses this method must call it after every cycle, and must call the methods above only within a
+     * cycle. If the replica never calls it, the consensus wakes one of its own threads.
      */
     default void roundEnded() {}
 }

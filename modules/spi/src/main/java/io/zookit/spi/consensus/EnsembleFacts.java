@@ -1,15 +1,16 @@
 package io.zookit.spi.consensus;
 
 /**
- * Where an ensemble stands, as one of its servers sees it: what monitoring asks for.
+ * The status of an ensemble as one of its servers sees it, for monitoring.
  *
- * @param voters how many members vote
- * @param leader the number of the server that leads, -1 for none
- * @param learners while leading: servers with a link to this one, however far they are; else 0, and so the rest
- * @param syncedFollowers those of them that have the history and do not observe
- * @param syncedNonVotingFollowers those of the synced followers that have no vote
- * @param syncedObservers the observers that have the history
- * @param pendingSyncs syncs of clients that are not answered yet
+ * @param voters the number of voting members
+ * @param leader the server id of the leader, or -1 if there is none
+ * @param learners the number of learners connected to this server, whether synchronized or not; this and the following
+ *     values are 0 unless this server is the leader
+ * @param syncedFollowers the number of synchronized learners that are not observers
+ * @param syncedNonVotingFollowers the number of synchronized followers without a vote
+ * @param syncedObservers the number of synchronized observers
+ * @param pendingSyncs the number of client sync requests that await a response
  */
 public record EnsembleFacts(
         int voters,

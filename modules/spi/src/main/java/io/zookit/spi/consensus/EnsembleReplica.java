@@ -4,70 +4,86 @@ import io.zookit.spi.storage.Storage;
 import java.util.List;
 
 /**
- * What the consensus of several servers may ask of the server around it, beyond a {@link Replica}. The consensus calls it on one thread
- * at a time, in an order that matters, and nothing here may wait for the consensus. {@link #log} may wait for room in the log, and
- * {@link #roleChanged} until the role has ended here and no snapshot is being written; nothing else waits.
+ * The callbacks that an ensemble consensus uses in addition to those of {@link Replica}. The consensus calls them on
+ * one thread at a time, and their order is significant. No method may wait for the consensus. Only two methods may
+ * block: {@link #log} until the log queue has capacity, and {@link #roleChanged} until the previous role has ended
+ * locally and no snapshot is being written.
  *
- * <p>In every role {@link #log} is called by the consensus itself, not from within {@link Consensus#propose}. A transaction of another
- * server is seen by this server for the first time there, and the replica keeps it until it is committed.
+ * <p>In every role the consensus calls {@link #log} itself, rather than from within {@link Consensus#propose}. That
+ * call is the first time this server sees a transaction from another server, and the replica keeps the transaction
+ * until it is committed.
  *
- * <p>{@link #roleChanged}: LOOKING means that nothing more is proposed or asked for, and that no snapshot is being written any more when the
- * method returns, nor begun until another role comes: the storage's snapshots and log may be replaced meanwhile. Another role means that
- * the state is that of the last {@link #committed}, and that {@link #log} was given all that earlier leaders have decided: serve. A write that
- * is not there is asked for again.
+ * <p>After {@link #roleChanged} with LOOKING, the replica proposes and requests nothing. When the method returns, no
+ * snapshot is being written, and none is started before the next role, so the consensus may replace the stored
+ * snapshots and log.
+ *
+ * <p>Any other role means that the replica can serve clients: the state is that of the last {@link #committed}, and
+ * {@link #log} has received everything that earlier leaders decided. The replica resubmits any pending write that is
+ * not among those transactions.
  */
 public interface EnsembleReplica extends Replica {
-    /** The open storage. The consensus reads it, keeps its epochs in it, and changes log and snapshots as {@link #afterLog} says. */
+    /**
+     * Returns the open storage. The consensus reads from it, stores its epochs in it, and modifies the log and the
+     * snapshots as described in {@link #afterLog}.
+     */
     Storage storage();
 
     /**
-     * Whether {@link #log} and {@link #afterLog} would take something without a wait. A consensus that asks can go on with everything else while
-     * the disk hangs.
+     * Returns whether {@link #log} and {@link #afterLog} would accept a call without blocking. By checking this, a
+     * consensus can continue its other work while the disk is stalled.
      */
     default boolean hasLogRoom() {
         return true;
     }
 
     /**
-     * Runs work on the log thread: after everything given to {@link #log} before is durable and {@link Consensus#logged} has said so,
-     * and before anything given later is appended. The work may change the log.
+     * Runs a task on the log thread. The task runs after everything previously passed to {@link #log} is durable and
+     * reported to {@link Consensus#logged}, and before any later transaction is appended. It may modify the log.
      *
-     * @param work catches its own failures
+     * @param work the task, which must handle its own exceptions
      */
     void afterLog(Runnable work);
 
     /**
-     * Throws the state away and builds it anew from the newest snapshot and the log; nothing is in flight.
-     * {@link EnsembleConsensus#stateReloaded} follows. A state that cannot be built stops the server.
+     * Discards the state and rebuilds it from the newest snapshot and the log. No transaction is in flight when this is
+     * called. {@link EnsembleConsensus#stateReloaded} reports completion. If the state cannot be rebuilt, the server
+     * stops.
      */
     void reload();
 
     /**
-     * A learner needs a snapshot and there is none that is new enough: takes one, of committed transactions only.
-     * {@link EnsembleConsensus#snapshotTaken} follows; nothing does when the role changes first.
+     * Takes a snapshot that contains only committed transactions. Called when a learner needs a snapshot and none is
+     * recent enough. {@link EnsembleConsensus#snapshotTaken} reports completion, unless the role changes first.
      *
-     * @param atLeastZxid the state may not be older
+     * @param atLeastZxid the lowest zxid that the snapshot may have
      */
     void takeSnapshot(long atLeastZxid);
 
     /**
-     * While leading: a learner's client wants something. To be handled in the order of arrival, each one that is no sync with exactly
-     * one transaction of the same session and cxid, rejected ones included; a sync with {@link EnsembleConsensus#syncFor}.
+     * Delivers a request that a learner has forwarded to the leader. The replica must handle requests in arrival order.
+     * It handles a sync with {@link EnsembleConsensus#syncFor}. Any other request, even a rejected one, must produce
+     * exactly one transaction with the same session id and cxid.
      *
-     * @param learner names the learner's link
+     * @param learner identifies the connection to the learner
      */
     void requested(long learner, ForwardedRequest request);
 
-    /** The oldest open sync, of {@link EnsembleConsensus#sync} or forwarded, is done: what came before it has been committed here. */
+    /**
+     * Completes the oldest pending sync, whether it was forwarded or started by {@link EnsembleConsensus#sync}. Every
+     * transaction that preceded it is committed on this server.
+     */
     void synced();
 
-    /** While leading: a learner's clients showed themselves. */
+    /** Reports the sessions that were active on a learner. Called only on the leader. */
     void touched(long learner, List<TouchedSession> sessions);
 
-    /** While leading: a learner asks whether a session may go on there. {@link EnsembleConsensus#revalidated} is the answer. */
+    /**
+     * Delivers a learner's request to check whether a session may resume there. The replica responds with
+     * {@link EnsembleConsensus#revalidated}. Called only on the leader.
+     */
     void revalidate(long learner, long sessionId, int timeoutMillis);
 
-    /** The leader's answer to {@link EnsembleConsensus#revalidate}. */
+    /** Delivers the leader's response to {@link EnsembleConsensus#revalidate}. */
     void revalidated(long sessionId, boolean valid);
 
     /**
@@ -81,7 +97,10 @@ public interface EnsembleReplica extends Replica {
      */
     default void sessionFencingEnabled(long previousEpoch) {}
 
-    /** While leading: a learner has called {@link EnsembleConsensus#renewLeases}. {@link EnsembleConsensus#confirmLeasesFor} is the response. */
+    /**
+     * Reports that a learner has called {@link EnsembleConsensus#renewLeases}. The replica responds with
+     * {@link EnsembleConsensus#confirmLeasesFor}. Called only on the leader.
+     */
     default void leasesRequested(long learner, List<TouchedSession> sessions) {}
 
     /**
@@ -92,38 +111,44 @@ public interface EnsembleReplica extends Replica {
     default void leasesRenewed(List<Long> refused) {}
 
     /**
-     * The members this server goes by: once before the first role, and whenever they are others. The data of {@code /zookeeper/config},
-     * which every server keeps for itself: {@code mzxid} is the version, the version of the data -1. When the change was a transaction of
-     * this history, {@link #log} of it came first, and applying it has the same effect: clients see the members from there.
+     * Reports the membership that this server uses. Called once before the first role and again after every change.
      *
-     * @param text the standard text: {@code server.N} lines, groups, weights and version (the last line, in hexadecimal)
+     * <p>Each server stores the text locally as the data of {@code /zookeeper/config}, with the configuration version
+     * as {@code mzxid} and -1 as the data version. If the change was a transaction in this server's history,
+     * {@link #log} has already received it. Applying that transaction has the same effect, and clients see the new
+     * membership from then on.
+     *
+     * @param text the configuration in ZooKeeper's format: {@code server.N} lines, groups, weights and, as the last
+     *     line, the version in hexadecimal
      */
     void membershipChanged(String text);
 
     /**
-     * The members say that this server's clients are to connect elsewhere than before. Clients that are connected stay.
+     * Reports that the membership assigns a new client address to this server. Existing connections stay open.
      *
-     * @param address where, {@code host:port}; an IPv6 host stands in brackets
+     * @param address the new address as {@code host:port}, with an IPv6 host in brackets
      */
     default void clientAddressChanged(String address) {}
 
     /**
-     * The consensus has measured something that the server cannot see, for monitoring.
+     * Records a value for a metric that only the consensus can measure.
      *
-     * @param metric a name of ZooKeeper's: {@code election_time}; one that the server does not know is left out
-     * @param key what it is about, such as the number of a server; empty for a metric without a key
-     * @param value not negative; 1 for something that is only counted
+     * @param metric a ZooKeeper metric name, such as {@code election_time}; unknown names are ignored
+     * @param key the subject of the value, such as a server id; empty for a metric without a key
+     * @param value a non-negative value; 1 to count an event
      */
     default void measured(String metric, String key, long value) {}
 
     /**
-     * A round of the consensus is over: the calling thread has sent what there was to send, and other threads wait for nothing that it holds. What
-     * the calls before have left to the replica can be done on this thread, so that none has to be woken for it.
+     * Reports the end of a consensus cycle. The calling thread has sent all pending messages and holds nothing that
+     * other threads wait for. The replica may do the work resulting from the preceding calls on this thread, which
+     * avoids waking another thread.
      *
-     * <p>A consensus that calls this does so after each of its rounds. For one that never does, the replica wakes a thread of its own.
+     * <p>A consensus that uses this method must call it after every cycle. If the consensus never calls it, the replica
+     * wakes one of its own threads.
      */
     default void roundEnded() {}
 
-    /** The consensus has ended for good and takes part in nothing any more: the server should stop. */
+    /** Reports that the consensus has stopped permanently. The server should shut down. */
     void stopped(String reason);
 }

@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that one server hands to the leader for its client (quorum protocol, packet REQUEST).
+ * A client request that a learner forwards to the leader (the REQUEST packet of the quorum protocol).
  *
- * <p>The body is shared, never copied, and must not be changed.
+ * <p>The body is shared without copying and must not be modified.
  *
- * @param sessionId the client's session
- * @param cxid the client's number of the request
- * @param opCode the operation's number, which the leader need not know
- * @param body the request's body, unchanged
- * @param ids the client's identities, those of schemes unknown here among them; {@code null} for a session that begins
+ * @param sessionId the client's session id
+ * @param cxid the client's request number
+ * @param opCode the numeric operation code, which the leader may not support
+ * @param body the unmodified request body
+ * @param ids the client's identities, including those of schemes that this server does not have; {@code null} for a
+ *     request that creates a session
  */
 public record ForwardedRequest(
         long sessionId,

@@ -2,20 +2,20 @@ package io.zookit.spi.consensus;
 
 import io.zookit.model.ErrorCode;
 
-/** What becomes of a {@link MembershipRequest}. */
+/** The result of validating a {@link MembershipRequest}. */
 public sealed interface MembershipAnswer {
     /**
-     * It can be proposed.
+     * The change is valid and can be proposed.
      *
-     * @param text the ensemble to be: {@code server.N} lines, groups, weights and version, the data of {@code /zookeeper/config}
+     * @param text the new data of {@code /zookeeper/config}: {@code server.N} lines, groups, weights and version
      */
     record Proposable(String text) implements MembershipAnswer {}
 
     /**
-     * It cannot be done.
+     * The change is rejected.
      *
-     * @param error what the client is told
-     * @param reason the same for people, one line
+     * @param error the error code returned to the client
+     * @param reason a one-line, human-readable explanation
      */
     record Refused(ErrorCode error, String reason) implements MembershipAnswer {}
 }

@@ -3,13 +3,14 @@ package io.zookit.spi.consensus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Other members for an ensemble, as a client asks for them (client protocol, operation 16). Either some servers join and some leave, or
- * all of them are named anew.
+ * A client's reconfig request (operation 16 of the client protocol). It is either incremental, with servers that join
+ * and leave, or it replaces the whole membership.
  *
- * @param joining servers that are added or changed, as {@code server.N=…} separated by commas; {@code null} or empty for none
- * @param leaving the numbers of servers that go, separated by commas; {@code null} or empty for none
- * @param members all lines of the ensemble to be; {@code null} or empty when servers join and leave
- * @param fromVersion the version the ensemble must have for this to be done, -1 for any
+ * @param joining the servers to add or change, as comma-separated {@code server.N=…} entries; {@code null} or empty for
+ *     none
+ * @param leaving the comma-separated ids of the servers to remove; {@code null} or empty for none
+ * @param members the complete new membership; {@code null} or empty for an incremental change
+ * @param fromVersion the required current configuration version, or -1 for any version
  */
 public record MembershipRequest(
         @Nullable String joining,

@@ -1,17 +1,17 @@
 package io.zookit.spi.consensus;
 
 /**
- * An observer that follows this server, for people and monitoring.
+ * Statistics of an observer connected to this server, for monitoring.
  *
- * @param address where it connects from, {@code host:port}
- * @param id its number
- * @param sinceMillis when it came, milliseconds since 1970
- * @param queued messages that wait to be sent to it
- * @param queuedBytes about what they take
- * @param received messages that came from it, since then or the last reset
- * @param sent messages that went to it, since then or the last reset
- * @param requests of its clients that came with them
- * @param lastZxid the newest transaction it was sent; -1 for none
+ * @param address the observer's remote address, as {@code host:port}
+ * @param id the observer's server id
+ * @param sinceMillis the time it connected, in milliseconds since 1970
+ * @param queued the number of messages waiting to be sent to it
+ * @param queuedBytes the approximate size of those messages
+ * @param received the number of messages received from it since it connected or since the last reset
+ * @param sent the number of messages sent to it in the same period
+ * @param requests the number of client requests that it forwarded
+ * @param lastZxid the zxid of the newest transaction sent to it, or -1 if there is none
  */
 public record ObserverFacts(
         String address,

@@ -2,33 +2,36 @@ package io.zookit.spi.consensus;
 
 import java.util.Arrays;
 
-/** What a {@link Consensus} may ask of the server around it. Nothing here blocks. */
+/** The callbacks through which a {@link Consensus} drives the local server. None of them blocks. */
 public interface Replica {
     /**
-     * The role has changed. Any thread.
+     * Reports a role change. Thread-safe.
      *
-     * @param role the new one
-     * @param epoch the epoch it holds in; transactions this server proposes carry it
+     * @param role the new role
+     * @param epoch the epoch of the new role, which is used in the zxids that this server proposes
      */
     void roleChanged(Role role, long epoch);
 
     /**
-     * Has a transaction logged; {@link Consensus#logged} follows. Called with zxids in order, by the owner of the replicated state:
-     * from within {@link Consensus#propose}.
+     * Queues a transaction for the log; {@link Consensus#logged} reports when it is durable. Called in zxid order on
+     * the state thread, from within {@link Consensus#propose}.
      *
-     * @param zxid its zxid
-     * @param record its bytes
+     * @param zxid the zxid of the transaction
+     * @param record the serialized transaction
      */
     void log(long zxid, byte[] record);
 
     /**
-     * The same for the very bytes that are being proposed by {@link Consensus#propose(long, byte[], int, int)}: the caller who proposes them
-     * keeps them until they are in the log.
+     * Queues the array range that is currently being passed to {@link Consensus#propose(long, byte[], int, int)} for
+     * the log. The proposer keeps those bytes unchanged until they are in the log.
      */
     default void log(long zxid, byte[] bytes, int offset, int length) {
         log(zxid, Arrays.copyOfRange(bytes, offset, offset + length));
     }
 
-    /** Everything up to {@code zxid} is committed: it is applied in order, and its clients are answered. Any thread. */
+    /**
+     * Reports that every transaction up to {@code zxid} is committed. The replica applies them in order and responds to
+     * their clients. Thread-safe.
+     */
     void committed(long zxid);
 }

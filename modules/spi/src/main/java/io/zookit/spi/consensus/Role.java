@@ -1,13 +1,13 @@
 package io.zookit.spi.consensus;
 
-/** What a server is to its ensemble (the four peer states of ZooKeeper). */
+/** The role of a server in its ensemble. The values are ZooKeeper's four peer states. */
 public enum Role {
-    /** Without a leader: no client is served. */
+    /** Has no leader and does not serve clients. */
     LOOKING,
-    /** Serves reads, forwards writes, votes. */
+    /** Serves reads, forwards writes and votes. */
     FOLLOWING,
-    /** Orders all writes. A standalone server leads only itself. */
+    /** Orders all writes. A standalone server also has this role. */
     LEADING,
-    /** Serves reads, forwards writes, does not vote. */
+    /** Serves reads and forwards writes, but does not vote. */
     OBSERVING
 }

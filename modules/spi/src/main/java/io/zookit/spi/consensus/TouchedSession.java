@@ -1,9 +1,9 @@
 package io.zookit.spi.consensus;
 
 /**
- * A session that its client kept alive at another server.
+ * A session that was recently active on another server.
  *
- * @param sessionId its id
- * @param timeoutMillis its timeout
+ * @param sessionId the session id
+ * @param timeoutMillis the session timeout
  */
 public record TouchedSession(long sessionId, int timeoutMillis) {}

@@ -1,4 +1,4 @@
-/** Consensus: when a transaction counts. */
+/** Interfaces for consensus plugins, which decide when a transaction is committed. */
 @NullMarked
 package io.zookit.spi.consensus;
 

@@ -1,11 +1,11 @@
 package io.zookit.spi.metrics;
 
-/** Whether a client may have all data of a server, and replace it. */
+/** The result of authorizing a client to read or replace all data of a server. */
 public enum Clearance {
-    /** It may. */
+    /** The client is authorized. */
     GRANTED,
-    /** It has not proved who it is. */
+    /** The client is not authenticated. */
     UNPROVED,
-    /** It is known, and may not. */
+    /** The client is authenticated but not authorized. */
     DENIED
 }

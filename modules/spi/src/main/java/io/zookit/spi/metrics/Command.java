@@ -3,9 +3,9 @@ package io.zookit.spi.metrics;
 import java.util.List;
 
 /**
- * A command of ZooKeeper's admin server: a question about the server, or a reset of what it counts.
+ * A command of ZooKeeper's AdminServer, which queries the server or resets its statistics.
  *
- * @param name as ZooKeeper spells it: {@code server_stats}
- * @param aliases further names, such as {@code srvr}
+ * @param name the name as ZooKeeper spells it, such as {@code server_stats}
+ * @param aliases alternative names, such as {@code srvr}
  */
 public record Command(String name, List<String> aliases) {}

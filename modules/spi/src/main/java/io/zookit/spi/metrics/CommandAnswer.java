@@ -4,14 +4,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a {@link Command}.
+ * The response to a {@link Command}.
  *
- * @param facts by their names, in order; texts, numbers, booleans, {@code null}, and lists and maps of these
- * @param error why there is no answer, or only a part of it; {@code null} when nothing is wrong
+ * @param facts the response fields by name, in order; the values are strings, numbers, booleans, {@code null}, and
+ *     lists and maps of these
+ * @param error the reason why the response is missing or incomplete, or {@code null} on success
  */
 public record CommandAnswer(
         Map<String, @Nullable Object> facts, @Nullable String error) {
-    /** An answer without facts. */
+    /** Returns an error response without fields. */
     public static CommandAnswer failed(String error) {
         return new CommandAnswer(Map.of(), error);
     }

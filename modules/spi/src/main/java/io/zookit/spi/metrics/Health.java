@@ -1,9 +1,9 @@
 package io.zookit.spi.metrics;
 
 /**
- * An answer to one of the questions after the health of a server.
+ * The result of a health check.
  *
- * @param good whether it is yes
- * @param reason what the server does at the moment, for people: one line
+ * @param good whether the check passed
+ * @param reason a one-line, human-readable description of the server's current state
  */
 public record Health(boolean good, String reason) {}

@@ -3,23 +3,23 @@ package io.zookit.spi.metrics;
 import java.util.List;
 
 /**
- * One metric at one moment.
+ * The current samples of one metric.
  *
- * @param name as ZooKeeper 3.9 spells it: {@code znode_count}
- * @param type what may be done with its numbers
- * @param meaning one sentence for people
- * @param samples its numbers, each with all that tells it apart; none for a metric whose labels have no value yet
+ * @param name the name as ZooKeeper 3.9 spells it, such as {@code znode_count}
+ * @param type the metric type
+ * @param meaning a one-sentence description
+ * @param samples the values with their labels; empty if the metric's labels have no values yet
  */
 public record Metric(String name, Type type, String meaning, List<Sample> samples) {
-    /** What may be done with the numbers of a metric. */
+    /** The type of a metric, which determines how its values may be interpreted. */
     public enum Type {
-        /** A state, which goes up and down. */
+        /** A value that can increase and decrease. */
         GAUGE,
-        /** A number that only grows, until the server starts or its statistics are reset. */
+        /** A value that only increases until the server restarts or its statistics are reset. */
         COUNTER,
         /**
-         * Many values in short: {@code name_count} and {@code name_sum}, which grow like a counter, and {@code name} with the label
-         * {@code quantile} for the last minutes.
+         * A summary of many observations. The samples {@code name_count} and {@code name_sum} increase like counters,
+         * and {@code name} with the label {@code quantile} covers the last few minutes.
          */
         SUMMARY
     }

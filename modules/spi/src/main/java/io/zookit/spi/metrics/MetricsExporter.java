@@ -3,25 +3,28 @@ package io.zookit.spi.metrics;
 import java.util.Optional;
 
 /**
- * Brings the numbers of a server to where people watch them: answers a monitoring system that asks, or sends to one that waits.
+ * Exports the server's metrics, either by responding to a monitoring system's requests or by pushing to it.
  *
- * <p>A server does not depend on being watched: whatever is thrown here is logged, and the server goes on. So it does, with a line in the
- * log, when a method has not returned after five seconds.
+ * <p>A faulty exporter does not stop the server. If a method throws or has not returned after five seconds, the server
+ * logs the problem and continues.
  */
 public interface MetricsExporter extends AutoCloseable {
-    /** Pages for the port that the plugin {@code admin} has open; none unless the exporter has some. Asked once, before {@link #start}. */
+    /**
+     * Returns the pages to serve on the port of the {@code admin} plugin; none by default. Called once, before
+     * {@link #start}.
+     */
     default Optional<PluginPages> pages() {
         return Optional.empty();
     }
 
     /**
-     * Begins. Called once, before the server reads its stored data, which may take long.
+     * Starts the exporter. Called once, before the server recovers its stored data, which may take a long time.
      *
-     * @param server what there is to export; may be asked until {@link #close} returns
+     * @param server the server to monitor; usable until {@link #close} returns
      */
     void start(WatchedServer server);
 
-    /** Ends the exporter's threads and closes what it has opened. Called once, as one of the last steps of a stop. Idempotent. */
+    /** Stops the exporter's threads and releases its resources. Called once, near the end of shutdown. Idempotent. */
     @Override
     void close();
 }

@@ -3,11 +3,12 @@ package io.zookit.spi.metrics;
 import java.util.Map;
 
 /**
- * The answer to a {@link PageRequest}.
+ * The HTTP response to a {@link PageRequest}.
  *
- * @param status such as 200
- * @param headers by name; the port adds the length, and that nothing is to be stored or guessed
- * @param body what the client gets
+ * @param status the status code, such as 200
+ * @param headers the headers by name; the HTTP server adds the content length and headers that disable caching and
+ *     content sniffing
+ * @param body the response body
  */
-@SuppressWarnings("ArrayRecordComponent") // It goes from one hand to the next, and is never compared.
+@SuppressWarnings("ArrayRecordComponent") // Instances are only passed along and never compared.
 public record PageAnswer(int status, Map<String, String> headers, byte[] body) {}

@@ -5,15 +5,15 @@ import java.io.InputStream;
 import java.util.Map;
 
 /**
- * A request for one of the {@link PluginPages}, within the bounds of the port.
+ * An HTTP request for one of the {@link PluginPages}. It is within the HTTP server's size limits.
  *
- * @param method {@code GET} and so on, as it was sent
- * @param path decoded, without the query
- * @param parameters of the query, decoded; the first one of each name
- * @param headers by name in lower case; the first one of each name
- * @param client who asks
- * @param encrypted whether it came by TLS
- * @param body what follows the headers; a failure while it is read may be passed on
+ * @param method the request method as sent, such as {@code GET}
+ * @param path the decoded path, without the query
+ * @param parameters the decoded query parameters, with the first value for each name
+ * @param headers the headers by lowercase name, with the first value for each name
+ * @param client the client's addresses and certificates
+ * @param encrypted whether the request arrived over TLS
+ * @param body the request body; the handler may propagate a failure to read it
  */
 public record PageRequest(
         String method,

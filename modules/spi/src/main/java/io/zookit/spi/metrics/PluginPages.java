@@ -1,17 +1,20 @@
 package io.zookit.spi.metrics;
 
 /**
- * Pages of a plugin, on the port that another one has open for administrators and their browsers. All methods may be called by any thread,
- * also several at once, and while the server still reads its stored data.
+ * Web pages that one plugin serves on the administration port of another. Implementations must be thread-safe. The
+ * methods may be called concurrently, and while the server is still recovering its stored data.
  */
 public interface PluginPages {
-    /** Where they are: a slash and one name, such as {@code /console}. That and all below it is theirs. */
+    /**
+     * Returns the base path: a slash and one name, such as {@code /console}. The pages handle this path and all below
+     * it.
+     */
     String path();
 
     /**
-     * Answers a request. The port has done no more than to read it: who may ask for what is for the pages to decide.
+     * Handles a request. The HTTP server has only parsed it, so the implementation is responsible for authorization.
      *
-     * @return the answer; what is thrown instead becomes the status 500 and a line in the log
+     * @return the response; if this method throws, the server logs the exception and responds with status 500
      */
     PageAnswer answer(PageRequest request);
 }

@@ -1,12 +1,10 @@
 package io.zookit.spi.metrics;
 
-/** The server has not answered in time, or it is ending. Asking again later is right. */
+/** Thrown if the server did not respond in time or is shutting down. The caller may retry later. */
 public final class ServerBusyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message why there is no answer
-     */
+    /** @param message the reason why there is no response */
     public ServerBusyException(String message) {
         super(message);
     }

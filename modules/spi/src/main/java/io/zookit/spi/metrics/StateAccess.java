@@ -5,35 +5,40 @@ import io.zookit.spi.transport.PeerFacts;
 import java.util.function.Consumer;
 
 /**
- * All data of a running server, for its administrators. All methods may be called by any thread, and take as long as the data is large.
- * Neither {@link #takeSnapshot} nor {@link #restore} asks for the {@link #clearance} of the client: the caller has done so before.
+ * Administrative access to all data of a running server. Thread-safe. The duration of a call grows with the size of the
+ * data. {@link #takeSnapshot} and {@link #restore} perform no authorization, so the caller must check
+ * {@link #clearance} first.
  */
 public interface StateAccess {
     /**
-     * Whether a client may have and replace everything: it has each permission on the root znode.
+     * Checks whether a client may read and replace all data, which requires all permissions on the root znode.
      *
-     * @param client where it comes from, and its certificates
-     * @param scheme the authentication scheme it names
-     * @param credentials in the scheme's own format; empty for none, which is enough where address or certificate prove the client
-     * @throws ServerBusyException when the server does not answer in time
+     * @param client the client's addresses and certificates
+     * @param scheme the authentication scheme that the client specified
+     * @param credentials the credentials in the scheme's own format; may be empty if the address or certificate
+     *     authenticates the client
+     * @throws ServerBusyException if the server does not respond in time
      */
     Clearance clearance(PeerFacts client, String scheme, byte[] credentials);
 
     /**
-     * Takes a snapshot of what is committed now, and waits until it is stored.
+     * Takes a snapshot of the committed state and waits until it is stored.
      *
-     * @throws ServerBusyException when none can be taken now; the message says why
+     * @throws ServerBusyException if no snapshot can be taken now; the message gives the reason
      */
     StoredSnapshot takeSnapshot();
 
     /**
-     * Makes the lasting znodes those of a snapshot, by transactions that all members of an ensemble go through. All sessions end before, and with
-     * them their ephemerals; those of the snapshot are left out. Clients that write meanwhile are in the way.
+     * Replaces all non-ephemeral znodes with those of a snapshot, using transactions that every member of the ensemble
+     * applies. All sessions are closed first, which deletes their ephemeral znodes. Ephemeral znodes in the snapshot
+     * are skipped. Concurrent client writes interfere with the restore.
      *
-     * @param content writes the snapshot into a sink; what it throws is passed on, and nothing has changed then
+     * @param content writes the snapshot to a sink; if it throws, the exception propagates and nothing has changed
      * @return the zxid of the last transaction
-     * @throws io.zookit.spi.storage.CorruptStorageException when it is no whole state; nothing has changed
-     * @throws ServerBusyException when it cannot be done now, or not to its end; the message says why, and whether something has changed
+     * @throws io.zookit.spi.storage.CorruptStorageException if the snapshot is not a complete state; nothing has
+     *     changed
+     * @throws ServerBusyException if the restore cannot start or finish now; the message gives the reason and states
+     *     whether anything has changed
      */
     long restore(Consumer<SnapshotSink> content);
 }

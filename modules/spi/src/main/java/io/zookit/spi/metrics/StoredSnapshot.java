@@ -2,15 +2,16 @@ package io.zookit.spi.metrics;
 
 import io.zookit.spi.storage.SnapshotSink;
 
-/** A snapshot that a server has taken. */
+/** A handle to a snapshot that the server has stored. */
 public interface StoredSnapshot {
-    /** The state it holds is the one after this transaction. */
+    /** Returns the zxid of the last transaction that the snapshot includes. */
     long zxid();
 
     /**
-     * Reads it from beginning to end, as often as wanted.
+     * Reads the whole snapshot into a sink. May be called repeatedly.
      *
-     * @throws io.zookit.spi.storage.StorageException when it cannot be read, or is not there any more because there are many newer ones
+     * @throws io.zookit.spi.storage.StorageException if the snapshot cannot be read, or was purged in favor of newer
+     *     ones
      */
     void read(SnapshotSink sink);
 }

@@ -7,54 +7,62 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A server as those see it who watch it. All methods may be called by any thread, and may wait for some seconds. */
+/**
+ * The monitoring and management view of a server; unrelated to znode watches. Thread-safe. The methods may block for a
+ * few seconds.
+ */
 public interface WatchedServer {
     /**
-     * All numbers of this moment, in an order that stays the same: those that ZooKeeper has too under its names, then the server's own.
-     * None while the server reads its stored data.
+     * Returns the current metrics in a stable order: first those that ZooKeeper also has, under its names, then
+     * Zookit's own. The list is empty while the server recovers its stored data.
      *
-     * @throws ServerBusyException when the server does not answer in time
+     * @throws ServerBusyException if the server does not respond in time
      */
     List<Metric> metrics();
 
     /**
-     * Whether the server does its work, which may be a long start or a wait for other servers; when it does not, only a restart helps.
-     * Answers at once, also while the server is busy.
+     * Returns the result of the liveness check. A server is also live during a long startup and while it waits for
+     * other servers. One that is not live must be restarted. Returns immediately, even if the server is busy.
      */
     Health life();
 
-    /** Whether the server can answer a client now. */
+    /** Returns the result of the readiness check: whether the server can serve clients now. */
     Health readiness();
 
-    /** The commands that {@link #run} knows, in order of their names. */
+    /** Returns the commands that {@link #run} supports, sorted by name. */
     List<Command> commands();
 
     /**
      * Runs a command.
      *
-     * @param command one of its names; an unknown one is answered with an error
-     * @param parameters what was given with it, by name; those it does not know count nothing
-     * @throws ServerBusyException when the server does not answer in time
+     * @param command the name or an alias of the command; an unknown name produces an error response
+     * @param parameters the parameters by name; unknown ones are ignored
+     * @throws ServerBusyException if the server does not respond in time
      */
     CommandAnswer run(String command, Map<String, String> parameters);
 
-    /** All data of the server, for its administrators; empty while it reads its stored data, and when it gives none away. */
+    /**
+     * Returns administrative access to the server's data. Empty while the server recovers its stored data, or if it
+     * does not offer this access.
+     */
     default Optional<StateAccess> state() {
         return Optional.empty();
     }
 
-    /** The pages that the server's plugins have, for the one that has a port for them. The same from the start to the end. */
+    /** Returns the pages of all plugins, for the plugin that serves them. The list never changes. */
     default List<PluginPages> pages() {
         return List.of();
     }
 
     /**
-     * Connects a client within this process. It is a client as any other: it speaks ZooKeeper's protocol, and has the same limits and rights.
+     * Opens an in-process client connection. The client uses the ZooKeeper protocol and has the same limits and
+     * permissions as any other.
      *
-     * @param peer where the client is: its address and certificates say who it is, as those of a client that comes over the network do
-     * @param answers takes what the server sends; called by a thread that serves other clients too, so it must not wait
-     * @return the client's end: what is sent by it comes to the server
-     * @throws ServerBusyException when the server takes no clients now
+     * @param peer the client's addresses and certificates, which identify it like those of a network client
+     * @param answers receives the bytes that the server sends; must not block, because its thread also serves other
+     *     clients
+     * @return the client's end of the connection, which sends bytes to the server
+     * @throws ServerBusyException if the server is not accepting clients
      */
     default Connection connect(PeerFacts peer, ByteReceiver answers) {
         throw new ServerBusyException("this server takes no clients from within its process");

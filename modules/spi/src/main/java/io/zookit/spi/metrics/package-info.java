@@ -1,4 +1,4 @@
-/** The contract of metrics plugins: how the numbers of a server come to where people watch them. */
+/** Interfaces for metrics and management plugins, which export metrics, run commands and serve web pages. */
 @NullMarked
 package io.zookit.spi.metrics;
 

@@ -3,43 +3,47 @@ package io.zookit.spi.session;
 import java.util.function.LongConsumer;
 
 /**
- * Names the sessions that have been silent for longer than their timeout. It only names them: closing a session is a transaction
- * like any other.
+ * Detects sessions that have been inactive for longer than their timeout. It only reports them; the server closes each
+ * with an ordinary transaction.
  *
- * <p>Pure: time is an argument, in milliseconds of the monotonic clock, which has nothing to do with the time of day. A policy that needs that one
- * adds the difference between {@link io.zookit.spi.ServerClock#wallMillis} and {@link io.zookit.spi.ServerClock#monotonicMillis}. Called by the
- * owner of the replicated state only.
+ * <p>Implementations receive the time as an argument, in milliseconds of the monotonic clock, which is unrelated to the
+ * time of day. A policy that needs the time of day adds the difference between
+ * {@link io.zookit.spi.ServerClock#wallMillis} and {@link io.zookit.spi.ServerClock#monotonicMillis}.
+ *
+ * <p>Implementations need not be thread-safe. They are called only by the state thread, the thread that currently owns
+ * the replicated state.
  */
 public interface SessionExpiry {
     /**
-     * A session is alive: it began or was heard from.
+     * Records that a session was created or was active.
      *
-     * @param sessionId the session; unknown ones are taken up
-     * @param timeoutMillis its timeout, more than 0
-     * @param nowMillis the time it was heard
+     * @param sessionId the session id; an unknown session is added
+     * @param timeoutMillis the session timeout, greater than 0
+     * @param nowMillis the time of the activity
      */
     void touch(long sessionId, int timeoutMillis, long nowMillis);
 
-    /** Forgets a session. Unknown ones are ignored. */
+    /** Stops tracking a session. An unknown session is ignored. */
     void remove(long sessionId);
 
     /**
-     * Names every session that has expired by {@code nowMillis} and forgets it. No session is named before its timeout has
-     * passed since its last touch. While it is told, the consumer may touch and remove any session.
+     * Passes every session that has expired by {@code nowMillis} to the consumer and stops tracking it. A session must
+     * not be reported before its timeout has elapsed since its last touch. The consumer may touch and remove any
+     * session during the callback.
      */
     void expired(long nowMillis, LongConsumer sessionId);
 
     /**
-     * The earliest time at which {@link #expired} could name a session; {@link Long#MAX_VALUE} when none is known. The server calls
-     * {@code expired} at this time, so after that call it is later than the {@code nowMillis} of the call: a session that lives on has got another
-     * deadline.
+     * Returns the earliest time at which {@link #expired} could report a session, or {@link Long#MAX_VALUE} if no
+     * session is tracked. The server calls {@code expired} at that time. Afterwards, the result must be later than the
+     * {@code nowMillis} of that call, so a session that did not expire needs a new deadline.
      */
     long nextDeadlineMillis();
 
     /**
-     * When a session would expire if it stayed silent, for the {@code dump} of the server.
+     * Returns the time at which a session expires if it stays inactive. Used by the {@code dump} command.
      *
-     * @return milliseconds of the monotonic clock, -1 for an unknown session
+     * @return the time in milliseconds of the monotonic clock, or -1 for an unknown session
      */
     long deadlineMillis(long sessionId);
 }

@@ -1,4 +1,4 @@
-/** Session expiry: which sessions have been silent for too long. */
+/** Interfaces for session expiry plugins, which detect sessions that have timed out. */
 @NullMarked
 package io.zookit.spi.session;
 

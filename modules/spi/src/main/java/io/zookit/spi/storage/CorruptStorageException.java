@@ -2,20 +2,18 @@ package io.zookit.spi.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** Stored bytes are not what was written. They are never served and never cut away silently. */
+/** Thrown if stored data differs from what was written. Corrupt data is never served or silently truncated. */
 public final class CorruptStorageException extends StorageException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message file, offset, what was expected, and the ways out
-     */
+    /** @param message the file, the offset, the expected content and the recovery options */
     public CorruptStorageException(String message) {
         this(message, null);
     }
 
     /**
-     * @param message file, offset, what was expected, and the ways out
-     * @param cause what a library stumbled over, {@code null} when nothing did
+     * @param message the file, the offset, the expected content and the recovery options
+     * @param cause the underlying exception, or {@code null} if there is none
      */
     public CorruptStorageException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -2,20 +2,20 @@ package io.zookit.spi.storage;
 
 import java.nio.ByteBuffer;
 
-/** A walk over the log. Used by one thread. */
+/** A cursor over the records of the transaction log. Not thread-safe. */
 public interface LogReader extends AutoCloseable {
     /**
-     * Steps to the next record.
+     * Advances to the next record.
      *
-     * @return whether there was one
-     * @throws CorruptStorageException when the next record is damaged
+     * @return false at the end of the log
+     * @throws CorruptStorageException if the next record is corrupt
      */
     boolean next();
 
-    /** The zxid of the current record. */
+    /** Returns the zxid of the current record. */
     long zxid();
 
-    /** The current record, from position to limit; valid until {@link #next} or {@link #close}. */
+    /** Returns the current record, from position to limit. Valid until {@link #next} or {@link #close} is called. */
     ByteBuffer record();
 
     @Override

@@ -7,40 +7,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the content of a snapshot: first all sessions, then all znodes with parents before children, then the end. It is both
- * what a store writes from and what it reads into, so that copying between two stores is one call.
+ * Receives the content of a snapshot: all sessions, then all znodes with parents before their children, then the end
+ * marker. Stores use this interface for both writing and reading, so one call copies a snapshot between two stores.
  */
 public interface SnapshotSink {
     /**
-     * A session.
+     * Receives a session.
      *
-     * @param id its id
-     * @param timeoutMillis its negotiated timeout
+     * @param id the session id
+     * @param timeoutMillis the negotiated session timeout
      */
     void session(long id, int timeoutMillis);
 
     /**
-     * A znode.
+     * Receives a znode.
      *
-     * @param path complete path, {@code /} for the root
-     * @param data its data from position to limit, {@code null} for none; valid during the call
-     * @param acl its list; equal lists are often the same object
-     * @param stat its stored facts
+     * @param path the full path; {@code /} for the root
+     * @param data the data from position to limit, or {@code null} for none; valid only during the call
+     * @param acl the ACL; equal lists are often the same object
+     * @param stat the stored metadata
      */
     void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat);
 
     /**
-     * Says, before the end, that this state is not exactly that of one zxid: a foreign server may have changed it while it was
-     * written. Replaying the log after the snapshot's zxid makes it exact, at this zxid. Our own snapshots are exact.
+     * Marks the snapshot as fuzzy: another server implementation may have modified the state while writing it, so it
+     * does not correspond to a single zxid. Replaying the log from the snapshot's zxid up to the given zxid makes the
+     * state consistent. Called before {@link #end}. Snapshots that Zookit takes are never fuzzy.
      *
-     * @param zxid no later transaction is held in part
+     * @param zxid the newest transaction whose effects the snapshot may partly contain
      */
     default void mayHoldLater(long zxid) {}
 
     /**
-     * The end: everything was there.
+     * Marks the end of a complete snapshot.
      *
-     * @param digest the digest of the tree (version 2), {@code null} when it is not known
+     * @param digest the digest of the tree (digest version 2), or {@code null} if it is unknown
      */
     void end(@Nullable Long digest);
 }

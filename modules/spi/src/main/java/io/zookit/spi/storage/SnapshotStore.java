@@ -3,33 +3,36 @@ package io.zookit.spi.storage;
 import java.util.List;
 
 /**
- * Snapshots of the whole state, each exactly the state after one zxid, but for those of foreign servers
- * ({@link SnapshotSink#mayHoldLater}). May be called by any thread; at most one snapshot is written at a time.
+ * Stores snapshots of the whole state. Each is exactly the state after one zxid, except for the fuzzy snapshots of
+ * other server implementations (see {@link SnapshotSink#mayHoldLater}). Thread-safe. At most one snapshot is written at
+ * a time.
  */
 public interface SnapshotStore {
-    /** The zxids of complete snapshots, newest first. Their content has not been checked. */
+    /** Returns the zxids of the completed snapshots, newest first, without verifying their content. */
     List<Long> zxids();
 
     /**
-     * Begins a snapshot.
+     * Starts writing a snapshot.
      *
-     * @param zxid the state it holds is the one after this transaction
-     * @throws StorageException when it cannot be begun
+     * @param zxid the last transaction that the snapshot includes
+     * @throws StorageException if the snapshot cannot be created
      */
     SnapshotWriter write(long zxid);
 
     /**
-     * Reads a snapshot from beginning to end.
+     * Reads a whole snapshot.
      *
      * @param zxid one of {@link #zxids}
-     * @param sink gets everything in the order it was written, {@link SnapshotSink#end} last
-     * @throws CorruptStorageException when the snapshot is damaged; the sink may have got a part of it and must be thrown away
-     * @throws StorageException when it cannot be read
+     * @param sink receives the content in the order it was written, with {@link SnapshotSink#end} last
+     * @throws CorruptStorageException if the snapshot is corrupt; the sink may have received part of it and must be
+     *     discarded
+     * @throws StorageException if the snapshot cannot be read
      */
     void read(long zxid, SnapshotSink sink);
 
     /**
-     * When a snapshot was completed, milliseconds since 1970; -1 when that is not known, or there is no such snapshot.
+     * Returns the time at which a snapshot was completed, in milliseconds since 1970, or -1 if the time is unknown or
+     * the snapshot does not exist.
      *
      * @param zxid one of {@link #zxids}
      */
@@ -38,19 +41,21 @@ public interface SnapshotStore {
     }
 
     /**
-     * Deletes old snapshots; none as long as there are fewer sound ones than are to stay.
+     * Deletes old snapshots. Deletes nothing if there are fewer than {@code count} valid ones.
      *
-     * @param count how many of the newest stay; at least 1. Only snapshots whose content was found sound count.
-     * @return the zxid of the oldest sound snapshot that is left, 0 when there is none; the log before it is needed only if all that are left are
-     *     damaged one day
+     * @param count the number of newest snapshots to keep, at least 1; only snapshots verified as valid are counted
+     * @return the zxid of the oldest remaining valid snapshot, or 0 if there is none; the log before it is needed only
+     *     if all remaining snapshots become corrupt
      */
     long retain(int count);
 
     /**
-     * Durably deletes every snapshot that is newer than a zxid. A member of an ensemble calls this to discard a history that holds only sessions.
-     * No snapshot is being written meanwhile. After a crash, each snapshot is either complete or gone.
+     * Durably deletes every snapshot that is newer than a zxid. A member of an ensemble calls this to discard a history
+     * that holds only sessions. No snapshot is being written during the call. After a crash, each snapshot is either
+     * complete or gone.
      *
-     * @return false if this store cannot delete snapshots and has changed nothing; the default implementation deletes none
+     * @return false if this store cannot delete snapshots and has changed nothing; the default implementation deletes
+     *     none
      * @throws StorageException if a snapshot cannot be deleted
      */
     default boolean deleteAfter(long zxid) {

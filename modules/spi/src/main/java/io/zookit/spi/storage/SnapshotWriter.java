@@ -1,8 +1,8 @@
 package io.zookit.spi.storage;
 
 /**
- * A snapshot being written, by one thread. It exists, durably and as a whole, once {@link #end} has returned; closing it before
- * leaves no trace.
+ * Writes one snapshot. The snapshot becomes visible, atomically and durably, when {@link #end} returns. Closing the
+ * writer earlier discards everything written. Not thread-safe.
  */
 public interface SnapshotWriter extends SnapshotSink, AutoCloseable {
     @Override

@@ -3,64 +3,69 @@ package io.zookit.spi.storage;
 import java.util.List;
 
 /**
- * The durable memory of a server: a log of transactions, snapshots that let the log be forgotten, and a few small values.
+ * The durable storage of a server: the transaction log, snapshots that allow old log records to be purged, and a few
+ * small values.
  *
- * <p>What any method says is durable survives the loss of power. Every failure is a {@link StorageException}; after one that
- * comes from writing, the server stops before it can acknowledge anything more, and the storage need only be closed.
+ * <p>Data that a method documents as durable survives a power failure. Every failure is reported as a
+ * {@link StorageException}. After a write failure the server stops without acknowledging anything further, and the
+ * storage only needs to support being closed.
  */
 public interface Storage extends AutoCloseable {
     /**
-     * Opens the files, locks them against other servers and repairs what a crash may have left: a torn end of the log is cut and
-     * reported in {@link #repairs}. Called once, before anything else.
+     * Opens the files, locks them against other servers and recovers from a crash. A partially written record at the
+     * end of the log is truncated and reported in {@link #repairs}. Called once, before any other method.
      *
-     * @throws CorruptStorageException when something durable is damaged; the message names file, offset and ways out
-     * @throws StorageException when the files cannot be read, written or locked
+     * @throws CorruptStorageException if durable data is corrupt; the message gives the file, the offset and the
+     *     recovery options
+     * @throws StorageException if the files cannot be read, written or locked
      */
     void open();
 
-    /** What {@link #open} repaired, one line each, for the server's log; empty after a clean stop. */
+    /** Returns one line for the server's log for each repair that {@link #open} made. Empty after a clean shutdown. */
     List<String> repairs();
 
-    /** Where the data is, for people: directories or a word such as {@code memory}. */
+    /** Returns a human-readable location of the data: the directories, or a name such as {@code memory}. */
     String location();
 
-    /** The transaction log. */
+    /** Returns the transaction log. */
     TransactionLog log();
 
-    /** The snapshots. */
+    /** Returns the snapshot store. */
     SnapshotStore snapshots();
 
-    /** The small values. */
+    /** Returns the store for small values. */
     ValueStore values();
 
     /**
-     * How many more bytes can be stored, as far as that can be told; {@link Long#MAX_VALUE} when it cannot, or when there is no
-     * bound. A quick look, asked about once in a second by the owner of the state while the storage is open: the server refuses writes
-     * before it becomes too little.
+     * Returns the free space in bytes, or {@link Long#MAX_VALUE} if it is unknown or unlimited. Must be fast: the state
+     * thread calls it about once per second while the storage is open, so that the server can reject writes before the
+     * space runs out.
      */
     default long usableBytes() {
         return Long.MAX_VALUE;
     }
 
     /**
-     * Lets go of old snapshots and of the log before them, as {@link SnapshotStore#retain} and {@link TransactionLog#purgeBefore} do, but in a
-     * storage that is not open here: a server may have it open in another process, and goes on undisturbed. Called instead of {@link #open}.
+     * Purges old snapshots and log records without opening the storage, with the effect of {@link SnapshotStore#retain}
+     * and {@link TransactionLog#purgeBefore}. A server in another process may have the storage open and must not be
+     * affected. Called instead of {@link #open}.
      *
-     * @param count how many of the newest sound snapshots stay; at least 1
-     * @return false when this storage is only purged while it is open, and nothing was done
-     * @throws StorageException when its files cannot be read or deleted
+     * @param count the number of newest valid snapshots to keep, at least 1
+     * @return false if this storage can be purged only while it is open, in which case nothing was done
+     * @throws StorageException if the files cannot be read or deleted
      */
     default boolean purgeBeside(int count) {
         return false;
     }
 
     /**
-     * The server stops in a moment. Until then it writes on, and {@link #close} follows; but what takes the disk long is better done now: a member of
-     * an ensemble closes its storage while the others choose the next leader, and they may use the same disk.
+     * Signals that the server is about to shut down. Writes continue until {@link #close}, but the storage should do
+     * any slow disk work now. An ensemble member closes its storage while the others elect a new leader, and they may
+     * share the same disk.
      */
     default void closesSoon() {}
 
-    /** Closes everything. What was not synced may be lost. Idempotent, and safe after a failed {@link #open}. */
+    /** Closes the storage. Data that was not synced may be lost. Idempotent, and safe after a failed {@link #open}. */
     @Override
     void close();
 }

@@ -4,29 +4,29 @@ import io.zookit.model.Zxid;
 import java.util.Arrays;
 
 /**
- * All transactions in zxid order, each as bytes of which only the header means anything here.
+ * Stores transactions in zxid order. A record is opaque to the log, except for its header.
  *
- * <p>One thread at a time calls {@link #append}, {@link #sync}, {@link #roll} and {@link #truncateAfter} (the log thread, or the
- * start thread before it runs). {@link #read}, {@link #firstZxid}, {@link #lastZxid} and {@link #purgeBefore} may be called by
- * any thread at any time.
+ * <p>Only one thread at a time calls {@link #append}, {@link #sync}, {@link #roll} and {@link #truncateAfter}: the log
+ * thread, or the startup thread before the log thread runs. {@link #read}, {@link #firstZxid}, {@link #lastZxid} and
+ * {@link #purgeBefore} must be thread-safe.
  */
 public interface TransactionLog {
-    /** The zxid of the oldest record, 0 when the log is empty. */
+    /** Returns the zxid of the oldest record, or 0 if the log is empty. */
     long firstZxid();
 
-    /** The zxid of the newest durable record, 0 when the log is empty. */
+    /** Returns the zxid of the newest durable record, or 0 if the log is empty. */
     long lastZxid();
 
     /**
-     * From where on the log is a history without a gap: the zxid of the oldest record after which each one is known to be the next
-     * transaction after the one before it; 0 when the log is empty. A server tells others by these records what is committed, and sends a
-     * snapshot to a server that lacks older ones.
+     * Returns the zxid of the oldest record from which the log is known to have no gaps, or 0 if the log is empty. A
+     * server uses the records from there on to synchronize other servers, and sends a snapshot to a server that lacks
+     * older ones.
      *
-     * <p>A log has a gap where its server has taken a snapshot from a leader and kept its older files, or where a file was lost. The
-     * records before it can still be replayed onto a snapshot that they follow, and the log can be cut there. The answer may be later than
-     * the truth, never earlier.
+     * <p>A log has a gap if its server received a snapshot from a leader and kept its older files, or if a file was
+     * lost. The records before a gap can still be replayed onto a snapshot that they follow, and the log can be
+     * truncated there. The result may be later than the true start of the gap-free range, but never earlier.
      *
-     * <p>Unless this is overridden it reads the whole log and finds the gaps that show in the zxids.
+     * <p>The default implementation reads the whole log and finds the gaps that are visible in the zxids.
      */
     default long unbrokenFrom() {
         long from = 0;
@@ -43,59 +43,60 @@ public interface TransactionLog {
     }
 
     /**
-     * Adds a record. It is durable, and visible to readers, after the next {@link #sync}.
+     * Appends a record. It becomes durable and visible to readers after the next {@link #sync}.
      *
-     * @param zxid greater than that of every record before, or it is refused with an exception; {@link #unbrokenFrom} tells when it does not directly follow the last one
-     * @param record the transaction, beginning with its header (client protocol: session id, cxid, zxid, time, type; 32 bytes);
-     *     the caller never changes it afterwards
-     * @throws StorageException when the record cannot be written
+     * @param zxid the zxid, which must be greater than that of every earlier record, or an exception is thrown; if it
+     *     does not directly follow the last one, {@link #unbrokenFrom} reflects the gap
+     * @param record the serialized transaction, starting with its 32-byte header (session id, cxid, zxid, time and
+     *     type); the caller never modifies it afterwards
+     * @throws StorageException if the record cannot be written
      */
     void append(long zxid, byte[] record);
 
     /**
-     * Adds a record that lies in a part of an array. Like {@link #append(long, byte[])}, but the array is the caller's again when
-     * this returns. A log that copies records anyway overrides it, and saves a copy.
+     * Like {@link #append(long, byte[])}, for a record in a range of an array. The caller may reuse the array after
+     * this method returns. A log that copies records anyway should override this method to save a copy.
      *
-     * @param offset where the record begins
-     * @param length its bytes
-     * @throws StorageException when the record cannot be written
+     * @param offset the start of the record in the array
+     * @param length the length of the record in bytes
+     * @throws StorageException if the record cannot be written
      */
     default void append(long zxid, byte[] bytes, int offset, int length) {
         append(zxid, Arrays.copyOfRange(bytes, offset, offset + length));
     }
 
     /**
-     * Makes everything appended so far durable, as one group. When the storage is configured not to force its writes, it only
-     * hands them to the operating system.
+     * Makes all appended records durable as one group. If the storage is configured not to force its writes, this only
+     * passes them to the operating system.
      *
-     * @throws StorageException when that failed; it is not tried again
+     * @throws StorageException if the sync fails; it is not retried
      */
     void sync();
 
     /**
-     * Reads durable records in order.
+     * Opens a reader over the durable records, in zxid order.
      *
-     * @param afterZxid the first record returned is the oldest one with a greater zxid
-     * @return a reader that sees at least what was durable when it was made; to be closed by the caller
+     * @param afterZxid the reader starts at the oldest record with a greater zxid
+     * @return a reader that sees at least the records that were durable when it was opened; the caller must close it
      */
     LogReader read(long afterZxid);
 
     /**
-     * Removes every record with a greater zxid, durably. Nothing may be appended and not synced.
+     * Durably removes every record with a greater zxid. All appended records must have been synced.
      *
-     * @param zxid the last one to keep; 0 empties the log
-     * @throws StorageException when the log does not end with that record afterwards, or (for a zxid before the first record)
-     *     cannot tell
+     * @param zxid the last record to keep, or 0 to empty the log
+     * @throws StorageException if the log does not end with that record afterwards, or if that cannot be determined
+     *     because the zxid precedes the first record
      */
     void truncateAfter(long zxid);
 
-    /** Starts a new file with the next record, where the storage has files: called when a snapshot begins. */
+    /** Starts a new file with the next record, if the storage uses files. Called when a snapshot starts. */
     void roll();
 
     /**
-     * Lets go of records that are not needed any more. Some may stay: the storage drops whole files.
+     * Discards records that are no longer needed. Some may remain, because the storage deletes whole files.
      *
-     * @param zxid every record with this zxid or a greater one stays readable
+     * @param zxid every record with this zxid or a greater one remains readable
      */
     void purgeBefore(long zxid);
 }

@@ -3,24 +3,25 @@ package io.zookit.spi.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few small named values beside the log: epochs, the session secret. Any thread may read; one at a time writes.
+ * Stores a few small named values, such as epochs and the session secret. Any thread may read, but only one thread at a
+ * time may write.
  */
 public interface ValueStore {
     /**
      * Reads a value.
      *
-     * @param name letters only
-     * @return its bytes, {@code null} when it was never written
-     * @throws CorruptStorageException when it is damaged
+     * @param name the name, which must consist of letters only
+     * @return the value, or {@code null} if it was never written
+     * @throws CorruptStorageException if the value is corrupt
      */
     byte @Nullable [] get(String name);
 
     /**
-     * Replaces a value, as a whole and durably: after a crash the old or the new one is there.
+     * Replaces a value atomically and durably. After a crash, either the old or the new value is present.
      *
-     * @param name letters only; another one is refused with an exception, here and by {@link #get}
-     * @param value at most 64 KiB; a larger one is refused with an exception
-     * @throws StorageException when that failed
+     * @param name the name, which must consist of letters only; this method and {@link #get} throw for any other
+     * @param value the value, at most 64 KiB; a larger one causes an exception
+     * @throws StorageException if the write fails
      */
     void put(String name, byte[] value);
 }

@@ -1,4 +1,4 @@
-/** Storage: the transaction log, the snapshots and a few small values. */
+/** Interfaces for storage plugins, which store the transaction log, the snapshots and a few small values. */
 @NullMarked
 package io.zookit.spi.storage;
 

@@ -2,30 +2,31 @@ package io.zookit.spi.transport;
 
 import java.nio.ByteBuffer;
 
-/** Takes the bytes of one connection. Called by the connection's transport thread. */
+/** Receives the inbound bytes of one connection. Called by the connection's transport thread. */
 public interface ByteReceiver {
     /**
-     * Takes bytes. What is left between position and limit is kept and offered again, followed by newer bytes, when more has
-     * arrived or {@link Connection#resumeReading} was called.
+     * Consumes inbound bytes. The transport keeps any bytes left between position and limit. It delivers them again,
+     * followed by newer bytes, when more data arrives or after {@link Connection#resumeReading}.
      *
-     * @param bytes everything received and not taken yet, big-endian; valid during the call, to be read only
-     * @return {@code false} to stop reading from this connection until {@link Connection#resumeReading}; a failure closes the
-     *     connection, and only this one
+     * @param bytes all received bytes not yet consumed; big-endian, read-only and valid only during the call
+     * @return {@code false} to pause reading from this connection until {@link Connection#resumeReading} is called; an
+     *     exception closes only this connection
      */
     boolean received(ByteBuffer bytes);
 
     /**
-     * The operating system has taken most of what was sent: {@link Connection#pendingBytes} was high and is low. A transport that does
-     * not tell is asked for the number from time to time, which makes long answers slower.
+     * Signals that the outbound buffer has drained: {@link Connection#pendingBytes} has dropped from a high to a low
+     * value. If a transport never calls this, the server polls that value, which slows down large responses.
      */
     default void taken() {}
 
     /**
-     * The connection is gone, whichever side closed it. Called once, last.
+     * Signals that the connection was closed by either side. Called once, as the last callback.
      *
-     * <p>A peer that finishes its side closes the connection when all it sent was delivered and the batch has ended, so what is
-     * sent until then still reaches it. While {@link #received} has stopped the reading, the connection stays, however long: this
-     * is how an answer is given later to a peer that says all it has to say and then waits.
+     * <p>If the peer shuts down its output, the transport closes the connection only after all received bytes are
+     * delivered and the batch has ended, so anything sent until then still reaches the peer. While {@link #received}
+     * has paused reading, the connection stays open indefinitely. This allows a delayed response to a peer that shuts
+     * down its output and then waits.
      */
     void closed();
 }

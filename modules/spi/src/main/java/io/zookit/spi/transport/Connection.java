@@ -2,48 +2,54 @@ package io.zookit.spi.transport;
 
 import java.nio.ByteBuffer;
 
-/** One client's connection. All methods may be called by any thread and return at once. */
+/** A connection to one client. All methods are thread-safe and non-blocking. */
 public interface Connection {
-    /** The other end. The certificates of a client by TLS are known when its first bytes are delivered, and not before. */
+    /**
+     * Returns information about the peer. The certificates of a TLS client are available only once its first bytes are
+     * delivered.
+     */
     PeerFacts peer();
 
     /**
-     * Sends bytes and flushes them: when its own thread has ended the batch or the task it is in, or as soon as that thread is
-     * free when another one sends. Bytes sent by one thread, or by threads that hand over to each other, leave in order. Ignored
-     * once the connection is closed, or {@link #close} was called.
+     * Sends and flushes bytes. On the connection's own thread, the flush happens at the end of the current batch or
+     * task. From another thread, it happens as soon as the connection's thread is free. Bytes are sent in order if they
+     * come from one thread, or from threads that synchronize with each other. The call is ignored after the connection
+     * has closed or {@link #close} was called.
      *
-     * @param bytes from position to limit; copied before the call returns; neither is moved, so one buffer may be sent to many
-     *     connections
+     * @param bytes the bytes from position to limit, which are copied before the call returns; position and limit are
+     *     not changed, so one buffer can be sent to many connections
      */
     void send(ByteBuffer bytes);
 
     /**
-     * Sends bytes that never change again, in order with those of {@link #send}. A transport can keep the buffer's array instead of a
-     * copy, so that one array serves many connections; the pipeline counts these bytes and bounds them. They are no reason to stop
-     * reading from a client.
+     * Sends bytes that will never be modified, in order with those of {@link #send}. The transport may keep the
+     * buffer's array instead of a copy, so one array can serve many connections. The pipeline tracks and limits these
+     * bytes, and the transport should not pause reading because of them.
      *
-     * @param bytes from position to limit; neither is moved
+     * @param bytes the bytes from position to limit; position and limit are not changed
      */
     default void sendUnchanging(ByteBuffer bytes) {
         send(bytes);
     }
 
     /**
-     * Bytes sent that the operating system has not taken yet. A slow reader shows here, and the transport stops reading from it by
-     * itself until most of what it has copied is taken; what is sent to it meanwhile is for the pipeline to bound. 0 once the
-     * connection is gone.
+     * Returns the number of sent bytes that the operating system has not accepted yet, or 0 once the connection is
+     * closed. The value grows if the client reads slowly. The transport then pauses reading from that client until most
+     * of the copied bytes have drained. The pipeline must limit what it sends during that time.
      */
     long pendingBytes();
 
     /**
-     * Goes on reading after {@link ByteReceiver#received} said to stop, and offers again what was left, not within this call but
-     * soon after. Called before {@code received} has said so, from within it or by another thread, it still counts.
+     * Resumes reading after {@link ByteReceiver#received} has paused it. Unconsumed bytes are delivered again soon, but
+     * not within this call. The call also takes effect if it is made before {@code received} returns false, whether
+     * from within that method or from another thread.
      */
     void resumeReading();
 
     /**
-     * Closes the connection after everything sent before has been written; nothing is received any more. A peer that does not take
-     * it, or does not close its side, is cut off after a while. {@link ByteReceiver#closed} follows.
+     * Closes the connection after all previously sent bytes are written. No further bytes are delivered. A peer that
+     * does not read the remaining bytes or close its side is disconnected after a timeout. {@link ByteReceiver#closed}
+     * is called afterwards.
      */
     void close();
 }

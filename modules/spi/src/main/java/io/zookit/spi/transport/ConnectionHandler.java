@@ -1,18 +1,22 @@
 package io.zookit.spi.transport;
 
-/** The pipeline's side of a transport. Called by transport threads; a connection is always served by the same thread. */
+/**
+ * The callbacks through which a transport passes connections to the request pipeline. Called by transport threads; each
+ * connection is always served by the same thread.
+ */
 public interface ConnectionHandler {
     /**
-     * A connection was accepted.
+     * Handles a newly accepted connection.
      *
-     * @return what takes its bytes; a failure closes the connection without a further call
+     * @return the receiver for the connection's bytes; if this method throws, the transport closes the connection
+     *     without further callbacks
      */
     ByteReceiver opened(Connection connection);
 
     /**
-     * A transport thread has delivered all that was readable and is about to wait: the moment to work off what was received.
-     * Called after one or more {@link ByteReceiver#received}, on the same thread, and only then. What is sent from here leaves right
-     * after, with one write for each connection. It must not fail.
+     * Signals that a transport thread has delivered all readable bytes and is about to wait, so the received requests
+     * can be processed now. Called only after one or more calls of {@link ByteReceiver#received}, on the same thread.
+     * Bytes sent from this method are flushed immediately afterwards, with one write per connection. Must not throw.
      */
     void batchEnded();
 }

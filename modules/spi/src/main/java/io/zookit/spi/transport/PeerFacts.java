@@ -5,12 +5,12 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * What is known of the other end of a connection before it has asked for anything.
+ * Information about the peer of a connection that is available before its first request.
  *
- * @param remoteAddress where it connects from
- * @param localAddress which of our addresses it connected to
- * @param certificates the chain it presented, its own first, found to be trusted by the transport; empty without TLS or without a client
- *     certificate
+ * @param remoteAddress the peer's address
+ * @param localAddress the local address to which the peer connected
+ * @param certificates the peer's certificate chain, verified by the transport, with the peer's own certificate first;
+ *     empty without TLS or without a client certificate
  */
 public record PeerFacts(
         InetSocketAddress remoteAddress, InetSocketAddress localAddress, List<X509Certificate> certificates) {}

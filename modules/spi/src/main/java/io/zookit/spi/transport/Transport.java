@@ -4,30 +4,31 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 
 /**
- * Accepts connections and carries bytes. It knows nothing of ZooKeeper's protocol: frames, words and limits are the pipeline's.
+ * Accepts connections and transfers bytes. A transport is independent of the ZooKeeper protocol; the pipeline handles
+ * framing, four-letter commands and limits.
  *
- * <p>As an {@link Executor} it runs a task on one of its own threads soon; the pipeline uses this to work where the replies are
- * written. It is always the same thread, it is there before {@link #start}, and it runs tasks in order. Tasks given after
- * {@link #close} are dropped.
+ * <p>As an {@link Executor}, it runs tasks promptly and in order, always on the same transport thread. The pipeline
+ * uses this to do its work on a thread that writes responses. The executor is usable before {@link #start}. Tasks
+ * submitted after {@link #close} are dropped.
  */
 public interface Transport extends Executor, AutoCloseable {
     /**
-     * Binds and begins to accept. A transport listens once; after a failure it may be tried again.
+     * Binds an address and starts accepting connections. May succeed only once, but may be retried after a failure.
      *
-     * @param address where to listen; port 0 for any free one
-     * @param backlog connections the system may queue before they are accepted, -1 for the system's default
-     * @param handler gets every connection
-     * @return the address really bound
-     * @throws TransportException when it cannot be bound; the message names the address and the reason
+     * @param address the address to bind; port 0 selects a free port
+     * @param backlog the maximum number of connections waiting to be accepted, or -1 for the system default
+     * @param handler receives every connection
+     * @return the bound address
+     * @throws TransportException if the address cannot be bound; the message gives the address and the reason
      */
     InetSocketAddress start(InetSocketAddress address, int backlog, ConnectionHandler handler);
 
     /**
-     * Says that {@link #startSecure} will follow. Reads the keys and whatever else TLS needs, so that a server with wrong ones ends before it does
-     * anything that takes long.
+     * Prepares for {@link #startSecure} by loading the keys and anything else that TLS needs. This lets a server with
+     * invalid keys fail before the slow parts of startup.
      *
-     * @throws io.zookit.spi.SettingException when the transport's settings for TLS cannot be used
-     * @throws TransportException when it has no TLS, which is so unless a transport says otherwise
+     * @throws io.zookit.spi.SettingException if the transport's TLS settings are invalid
+     * @throws TransportException if the transport does not support TLS, which is the default
      */
     default void prepareSecure() {
         throw new TransportException(
@@ -36,14 +37,15 @@ public interface Transport extends Executor, AutoCloseable {
     }
 
     /**
-     * Binds an address for clients that come by TLS, and begins to accept them; with {@link #start} or without it. Their connections are like
-     * all others, and have the same limits, but that {@link Connection#peer} tells of certificates. It listens once.
+     * Binds an address and starts accepting TLS connections, with or without {@link #start}. These connections behave
+     * like any other and have the same limits, except that {@link Connection#peer} includes certificates. May succeed
+     * only once.
      *
-     * @param address where to listen; port 0 for any free one
-     * @param backlog connections the system may queue before they are accepted, -1 for the system's default
-     * @param handler gets every connection; the one that {@link #start} has
-     * @return the address really bound
-     * @throws TransportException when it cannot be bound, and as {@link #prepareSecure}
+     * @param address the address to bind; port 0 selects a free port
+     * @param backlog the maximum number of connections waiting to be accepted, or -1 for the system default
+     * @param handler receives every connection; the same handler that is passed to {@link #start}
+     * @return the bound address
+     * @throws TransportException if the address cannot be bound, or for the same reason as {@link #prepareSecure}
      */
     default InetSocketAddress startSecure(InetSocketAddress address, int backlog, ConnectionHandler handler) {
         prepareSecure();
@@ -53,14 +55,15 @@ public interface Transport extends Executor, AutoCloseable {
     }
 
     /**
-     * Listens at another address from here; connections that were accepted stay. When the new address cannot be bound, the transport goes
-     * on listening where it did. Blocks until that is decided; not to be called by one of its own threads.
+     * Moves the listener to another address. Accepted connections stay open. If the new address cannot be bound, the
+     * transport keeps listening on the old one. Blocks until the outcome is known, and must not be called on a
+     * transport thread.
      *
-     * @param address where to listen; port 0 for any free one
-     * @return the address really bound
-     * @throws TransportException when it cannot be bound, or when this transport keeps the address it was started with, which is what
-     *     happens unless a transport says otherwise
-     * @throws IllegalStateException when it does not listen: before {@link #start}, and after {@link #close}
+     * @param address the address to bind; port 0 selects a free port
+     * @return the bound address
+     * @throws TransportException if the address cannot be bound, or if the transport cannot change its address, which
+     *     is the default
+     * @throws IllegalStateException if called before {@link #start} or after {@link #close}
      */
     default InetSocketAddress listenAt(InetSocketAddress address) {
         throw new TransportException(
@@ -70,8 +73,8 @@ public interface Transport extends Executor, AutoCloseable {
     }
 
     /**
-     * Stops accepting, writes what was sent, closes every connection and ends the threads, all within a bounded time. Idempotent.
-     * Not to be called by one of its own threads.
+     * Stops accepting connections, flushes pending output, closes every connection and stops the threads, all within a
+     * bounded time. Idempotent. Must not be called on a transport thread.
      */
     @Override
     void close();

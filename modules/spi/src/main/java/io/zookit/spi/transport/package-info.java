@@ -1,4 +1,4 @@
-/** Transport: bytes from and to clients. */
+/** Interfaces for transport plugins, which transfer bytes to and from clients. */
 @NullMarked
 package io.zookit.spi.transport;
 
