@@ -1,4 +1,4 @@
-/** A server, or an ensemble, for the tests of programs that use one: JUnit 5 extensions. */
+/** JUnit 5 extensions that run a standalone server or an ensemble for application tests. */
 module io.zookit.junit {
     requires transitive io.zookit.spi;
     requires transitive org.junit.jupiter.api;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A transport that knows its connections, so that a test can cut them. */
+/** A transport wrapper that tracks open connections so that a test can close them. */
 final class CutTransport implements Transport {
     private final Transport transport;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -20,9 +20,9 @@ final class CutTransport implements Transport {
     }
 
     /**
-     * Closes every connection there is now, by whatever thread asks.
+     * Closes all open connections. Thread-safe.
      *
-     * @return how many
+     * @return the number of connections closed
      */
     int cut() {
         List<Connection> now = List.copyOf(connections);
@@ -60,7 +60,7 @@ final class CutTransport implements Transport {
         transport.close();
     }
 
-    /** Hands everything on, and notes who comes and goes. */
+    /** Delegates every callback and records which connections are open. */
     private final class Watching implements ConnectionHandler {
         private final ConnectionHandler handler;
 

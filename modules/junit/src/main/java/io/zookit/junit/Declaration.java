@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a test has declared about its servers: keys and plugins. They count from the next servers on. Any thread. */
+/** The settings and plugins that a test has declared. Changes apply to servers created afterwards. Thread-safe. */
 final class Declaration {
     private static final String STORAGE = "plugin.storage";
     private static final String TRANSPORT = "plugin.transport";
@@ -14,7 +14,7 @@ final class Declaration {
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final List<PluginProvider<?>> own = new ArrayList<>();
 
-    /** Servers that keep their data in memory and carry bytes with what the JDK has, as that is there at once. */
+    /** Defaults to in-memory storage and the transport that uses only the JDK, because both start quickly. */
     Declaration() {
         set(STORAGE, "memory");
         set(TRANSPORT, "selector");
@@ -24,10 +24,10 @@ final class Declaration {
         settings.put(key, value.toString());
     }
 
-    /** Data in files, as a real server has them. */
+    /** Selects file storage, as used in production. */
     synchronized void onDisk() {
         set(STORAGE, "mapdb");
-        // Segments as large as for a real server would take longer to make than most tests run.
+        // Preallocating log segments of the production size would take longer than most tests run.
         set("storage.mapdb.preAllocSize", 1024);
     }
 
@@ -35,12 +35,12 @@ final class Declaration {
         own.add(provider);
     }
 
-    /** The keys and values of {@code zoo.cfg}. */
+    /** Returns a copy of the {@code zoo.cfg} keys and values. */
     synchronized Map<String, String> settings() {
         return new LinkedHashMap<>(settings);
     }
 
-    /** The plugins the test brings. */
+    /** Returns the plugins that the test supplies. */
     synchronized List<PluginProvider<?>> own() {
         return List.copyOf(own);
     }

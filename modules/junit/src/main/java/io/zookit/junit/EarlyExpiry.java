@@ -12,22 +12,22 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Session expiry that also names the sessions a test has asked for. The rest of the server cannot tell the difference: the session
- * ends by the same transaction as one that was silent for too long.
+ * A session expiry wrapper that also expires sessions at a test's request. The rest of the server sees no difference:
+ * such a session is closed by the same transaction as one that timed out.
  *
- * <p>The owner of the state calls the methods of the contract; {@link #expire} may be called by any thread.
+ * <p>The state thread calls the interface methods. {@link #expire} is thread-safe.
  */
 final class EarlyExpiry implements SessionExpiry {
-    /** An idle server looks this often whether a test has asked, as nothing else would wake it. */
+    /** The interval at which an idle server polls for expiry requests, because nothing else would wake it. */
     private static final int LOOK_MILLIS = 10;
 
     private final SessionExpiry expiry;
     private final ServerClock clock;
-    /** The sessions that are looked after here. */
+    /** The sessions that this server tracks, each with a future that completes when the session is removed. */
     private final Map<Long, CompletableFuture<Void>> ends = new ConcurrentHashMap<>();
-    /** Sessions whose end a test waits for, wherever they are looked after. */
+    /** The sessions whose removal a test is waiting for, whichever server tracks them. */
     private final Map<Long, CompletableFuture<Void>> farewells = new ConcurrentHashMap<>();
-    /** The server has taken its first turn, in which it takes up the sessions of before a restart. */
+    /** Completes in the server's first cycle, in which it starts tracking the sessions from before a restart. */
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
 
     private final Queue<Long> asked = new ConcurrentLinkedQueue<>();
@@ -37,20 +37,20 @@ final class EarlyExpiry implements SessionExpiry {
         this.clock = clock;
     }
 
-    /** Completed when the sessions that were there before the start are known. */
+    /** Returns a future that completes when the server is tracking the sessions that it recovered at startup. */
     CompletableFuture<Void> begun() {
         return begun;
     }
 
-    /** Whether a session is looked after here. */
+    /** Returns whether this server tracks the expiry of a session. */
     boolean knows(long sessionId) {
         return ends.containsKey(sessionId);
     }
 
     /**
-     * Asks for the end of a session.
+     * Requests the expiry of a session.
      *
-     * @return completed when the session has ended; empty when there is no such session
+     * @return a future that completes when the session is closed, or empty if this server does not track the session
      */
     Optional<CompletableFuture<Void>> expire(long sessionId) {
         Optional<CompletableFuture<Void>> end = Optional.ofNullable(ends.get(sessionId));
@@ -59,8 +59,8 @@ final class EarlyExpiry implements SessionExpiry {
     }
 
     /**
-     * Completed when the server has applied the end of a session, or does not serve any more: a follower does not look after sessions,
-     * but it is told of their ends.
+     * Returns a future that completes when this server has applied the close of a session or has stopped serving. This
+     * also works on a follower, which does not track expiry but is notified when a session closes.
      */
     CompletableFuture<Void> farewell(long sessionId) {
         return farewells.computeIfAbsent(sessionId, unused -> new CompletableFuture<>());
@@ -97,7 +97,7 @@ final class EarlyExpiry implements SessionExpiry {
     @Override
     public void expired(long nowMillis, LongConsumer sessionId) {
         for (Long early = asked.poll(); early != null; early = asked.poll()) {
-            // It may have ended by itself meanwhile.
+            // The session may have been closed since the request.
             if (ends.containsKey(early)) {
                 expiry.remove(early);
                 sessionId.accept(early);

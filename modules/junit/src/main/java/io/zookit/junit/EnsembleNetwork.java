@@ -18,22 +18,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network between the members of an ensemble: their ports, the links between them, and who is cut off. A link is known where it
- * was dialed; that it is closed there is what the other end sees of a cut. Any thread.
+ * The network of a test ensemble: the members' ports, the links between them, and the set of partitioned members. Links
+ * are tracked on the connecting side. A partition closes the socket there, and the other side sees a closed connection.
+ * Thread-safe.
  */
 final class EnsembleNetwork implements AutoCloseable {
     private static final int BACKLOG = 50;
     private static final int STRANGER = 0;
 
     private final PeerSockets plain = PeerSockets.plain();
-    /** Ports that were found free and are held for the members' first start, so that no other process takes them meanwhile. */
+    /** Bound sockets that reserve each port until its member first starts, so that no other process can take it. */
     private final Map<Integer, ServerSocket> held = new HashMap<>();
 
     private final Map<Integer, Integer> memberOfPort = new HashMap<>();
     private final Set<Integer> cutOff = new HashSet<>();
     private final List<Link> links = new ArrayList<>();
 
-    /** Two members and what is between them. */
+    /** A connection between two members. */
     private record Link(int one, int other, Socket socket) {
         boolean isOf(int member) {
             return one == member || other == member;
@@ -41,9 +42,9 @@ final class EnsembleNetwork implements AutoCloseable {
     }
 
     /**
-     * Finds a free port for a member.
+     * Reserves a free port.
      *
-     * @param member whose it is
+     * @param member the id of the member that will listen on the port
      */
     synchronized int port(int member) {
         try {
@@ -58,7 +59,7 @@ final class EnsembleNetwork implements AutoCloseable {
         }
     }
 
-    /** Breaks all links of a member; none come about until it is joined again. */
+    /** Closes all links of a member and refuses new ones until the member rejoins. */
     synchronized void cut(int member) {
         cutOff.add(member);
         links.removeIf(link -> {
@@ -69,7 +70,7 @@ final class EnsembleNetwork implements AutoCloseable {
         });
     }
 
-    /** Lets a member link with the others again. */
+    /** Allows a member to connect with the others again. */
     synchronized void join(int member) {
         cutOff.remove(member);
     }
@@ -78,7 +79,7 @@ final class EnsembleNetwork implements AutoCloseable {
         return cutOff.contains(member);
     }
 
-    /** How a member reaches others and is reached. */
+    /** Returns the socket factory for a member's inbound and outbound links. */
     PeerSockets socketsOf(int member) {
         return new PeerSockets() {
             @Override
@@ -107,7 +108,10 @@ final class EnsembleNetwork implements AutoCloseable {
         return held.remove(port);
     }
 
-    /** Whose port it is. A server that a test has started by itself and reconfigured into the ensemble can be reached by all. */
+    /**
+     * Returns the member that owns a port. A server that the test started itself and added by reconfiguration is not a
+     * member here, and cannot be partitioned.
+     */
     private synchronized int memberAt(int port) {
         return memberOfPort.getOrDefault(port, STRANGER);
     }
@@ -132,7 +136,7 @@ final class EnsembleNetwork implements AutoCloseable {
         }
     }
 
-    /** Lets go of the ports whose members were never started. */
+    /** Releases the ports of members that were never started. */
     @Override
     public synchronized void close() {
         held.values().forEach(EnsembleNetwork::close);

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The members of one ensemble and the network between them. Any thread. */
+/** The members of one test ensemble and the network between them. Thread-safe. */
 final class Members implements Servers {
-    /** How long the leader may take to hear of a session that a follower's client has. */
+    /** The time allowed for the leader to start tracking a session that was created on a follower. */
     private static final long NEW_SESSION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final EnsembleNetwork network;
@@ -21,13 +21,13 @@ final class Members implements Servers {
     private final ClosingStack closing = new ClosingStack();
 
     /**
-     * Makes members that are not started. When one of them cannot be made, nothing of the others is left.
+     * Creates the members without starting them. If one cannot be created, the others are closed.
      *
-     * @param network between them; closed with them
-     * @param count how many, with the ids from 1
-     * @param settings keys and values of {@code zoo.cfg} for all of them, without the lines of the servers
-     * @param own plugins the test brings
-     * @param loader whose services the other plugins are
+     * @param network the network between the members, which is closed with them
+     * @param count the number of members; ids start at 1
+     * @param settings the {@code zoo.cfg} keys and values for all members, without the server lines
+     * @param own the plugins that the test supplies
+     * @param loader the class loader in which the other plugins are discovered as services
      */
     static Members make(
             EnsembleNetwork network,
@@ -88,7 +88,7 @@ final class Members implements Servers {
         return network;
     }
 
-    /** Waits until a member serves, if there are enough that can reach each other. */
+    /** Waits until a member serves clients. Returns immediately if it is not part of a reachable majority. */
     void awaitServing(ZookitMember member) {
         Patience.await(
                 () -> !isWithMajority(member) || member.role() != Role.LOOKING, () -> member + " has found no leader");
@@ -102,7 +102,7 @@ final class Members implements Servers {
         return member.isRunning() && !member.isCut();
     }
 
-    /** The leader, as soon as it is one that others can reach. */
+    /** Waits until exactly one member leads, and returns it. */
     ZookitMember leader() {
         Patience.await(() -> leaders().size() == 1, () -> "no member leads");
         return leaders().stream()
@@ -110,7 +110,7 @@ final class Members implements Servers {
                 .orElseThrow(() -> new IllegalStateException("the leader was lost meanwhile"));
     }
 
-    /** The others that the leader can reach, as soon as they serve. */
+    /** Waits until the other running, reachable members serve clients, and returns them. */
     List<ZookitMember> followers() {
         ZookitMember leader = leader();
         List<ZookitMember> others = all.stream()
@@ -120,7 +120,7 @@ final class Members implements Servers {
         return others;
     }
 
-    /** Joins and starts whatever is cut off or stopped. */
+    /** Reconnects all partitioned members and starts all stopped ones. */
     void heal() {
         all.forEach(member -> network.join(member.id()));
         start();
@@ -130,7 +130,10 @@ final class Members implements Servers {
         return all.stream().filter(member -> member.role() == Role.LEADING).toList();
     }
 
-    /** Has the member end a session that looks after it, wherever its client is, and waits until all that serve have heard of it. */
+    /**
+     * Expires a session on the member that tracks it, wherever the client is connected, and waits until every serving
+     * member has applied the close.
+     */
     void expire(long sessionId) {
         leader();
         if (!Patience.await(NEW_SESSION_NANOS, () -> keeper(sessionId).isPresent())) {
@@ -139,7 +142,7 @@ final class Members implements Servers {
         ZookitMember keeper =
                 keeper(sessionId).orElseThrow(() -> EarlyExpiry.noSuchSession(sessionId, "the ensemble has"));
         Role role = keeper.role();
-        // A session that only one member knows ends there, and no other hears of it.
+        // A local session is closed on its own member only, and the others are not notified.
         List<CompletableFuture<Void>> farewells = all.stream()
                 .filter(member -> member == keeper || (role == Role.LEADING && member.role() != Role.LOOKING))
                 .map(member -> member.server().plugins().expiry().farewell(sessionId))
@@ -151,7 +154,7 @@ final class Members implements Servers {
         }
     }
 
-    /** Who looks after a session: the leader, but for those that only one member knows. */
+    /** Returns the member that tracks a session: the leader, or for a local session the member that holds it. */
     private Optional<ZookitMember> keeper(long sessionId) {
         return all.stream()
                 .filter(member -> member.role() != Role.LOOKING

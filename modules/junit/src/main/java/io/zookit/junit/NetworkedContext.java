@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 
-/** The surroundings of a plugin with other sockets. */
+/** A plugin context that replaces the peer socket factory and delegates everything else. */
 record NetworkedContext(PluginContext context, PeerSockets peerSockets) implements PluginContext {
     @Override
     public Settings settings() {

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what servers do by themselves, within bounds. */
+/** Polls for a condition with a timeout. */
 final class Patience {
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -14,10 +14,10 @@ final class Patience {
     private Patience() {}
 
     /**
-     * Waits until something holds.
+     * Waits until a condition holds.
      *
-     * @param failure says what did not happen
-     * @throws IllegalStateException when it does not hold within 30 s, or the thread is interrupted
+     * @param failure supplies the message for a timeout
+     * @throws IllegalStateException if the condition does not hold within 30 s, or the thread is interrupted
      */
     static void await(BooleanSupplier holds, Supplier<String> failure) {
         if (!await(LONGEST_NANOS, holds)) {
@@ -27,10 +27,10 @@ final class Patience {
     }
 
     /**
-     * Waits until something holds, or the time is over.
+     * Waits until a condition holds or the timeout elapses.
      *
-     * @return whether it holds
-     * @throws IllegalStateException when the thread is interrupted
+     * @return whether the condition holds
+     * @throws IllegalStateException if the thread is interrupted
      */
     static boolean await(long nanos, BooleanSupplier holds) {
         long begin = System.nanoTime();
@@ -46,7 +46,7 @@ final class Patience {
         return true;
     }
 
-    /** Waits for the end of a step; it has no result and does not fail. */
+    /** Waits up to 30 s for a future that has no result and never completes exceptionally. */
     static void await(Future<Void> step, Supplier<String> failure) {
         await(step::isDone, failure);
     }

@@ -1,11 +1,11 @@
 package io.zookit.junit;
 
-/** What an extension runs for a class or a test. */
+/** The server or ensemble that an extension runs for a test class or a test. */
 interface Servers extends AutoCloseable {
-    /** Starts everything. What was started before a failure is left to {@link #close}. */
+    /** Starts all servers. After a failure, {@link #close} stops those that have started. */
     void start();
 
-    /** Stops everything and removes the data. */
+    /** Stops all servers and deletes their data. */
     @Override
     void close();
 }

@@ -10,27 +10,28 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Begins servers with the first class or test that uses them and ends them with the last: those of a static field live as long as
- * their class with all nested in it, those of an instance's field as long as a test. Any thread.
+ * The base class of the JUnit extensions. It starts the servers with the first test class or test that uses them and
+ * stops them after the last. Servers in a static field last for the class and its nested classes; servers in an
+ * instance field last for one test. Thread-safe.
  */
 abstract class ServersExtension<T extends Servers>
         implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback {
-    /** The test classes and tests, one in another, that have begun and not ended. */
+    /** The ids of the test classes and tests, possibly nested, that have started and not finished. */
     private final Set<String> goingOn = new HashSet<>();
 
     private Optional<T> servers = Optional.empty();
 
     /**
-     * Makes the servers as they are declared now, not started yet.
+     * Creates the servers from the current settings, without starting them.
      *
-     * @param loader whose services are the plugins
+     * @param loader the class loader in which plugins are discovered as services
      */
     abstract T make(ClassLoader loader);
 
     /**
-     * The servers of the test.
+     * Returns the servers of the current test.
      *
-     * @throws IllegalStateException outside of tests
+     * @throws IllegalStateException if no test is running
      */
     final synchronized T servers() {
         return servers.orElseThrow(() -> new IllegalStateException(
@@ -38,10 +39,10 @@ abstract class ServersExtension<T extends Servers>
     }
 
     /**
-     * A class or a test begins; with the first one the servers do.
+     * Records the start of a test class or test, and starts the servers for the first one.
      *
-     * @param what its name
-     * @param loader whose services are the plugins
+     * @param what the unique id of the class or test
+     * @param loader the class loader in which plugins are discovered as services
      */
     final synchronized void begin(String what, ClassLoader loader) {
         boolean first = goingOn.isEmpty();
@@ -53,7 +54,10 @@ abstract class ServersExtension<T extends Servers>
         }
     }
 
-    /** A class or a test has ended; with the last one the servers do. JUnit also ends what did not get so far as to begin. */
+    /**
+     * Records the end of a test class or test, and stops the servers after the last one. JUnit may also report the end
+     * of one whose start was never recorded.
+     */
     final synchronized void end(String what) {
         if (goingOn.remove(what) && goingOn.isEmpty()) {
             Optional<T> last = servers;

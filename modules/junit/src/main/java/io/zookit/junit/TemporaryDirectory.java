@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Where a test server keeps its data until it is gone. */
+/** The temporary data directory of a test server. */
 record TemporaryDirectory(Path path) implements AutoCloseable {
     static TemporaryDirectory create() {
         try {
@@ -17,7 +17,7 @@ record TemporaryDirectory(Path path) implements AutoCloseable {
         }
     }
 
-    /** Writes a small file into it. */
+    /** Writes a small text file in the directory. */
     void write(String name, String text) {
         try {
             Files.writeString(path.resolve(name), text);
@@ -26,7 +26,7 @@ record TemporaryDirectory(Path path) implements AutoCloseable {
         }
     }
 
-    /** Deletes it with everything in it. */
+    /** Deletes the directory recursively. */
     @Override
     public void close() {
         try (Stream<Path> files = Files.walk(path)) {

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * The plugins of one test server, kept over its restarts, since a storage in memory keeps its contents in its provider. Whatever
- * transport, session expiry and consensus are chosen are wrapped under their own ids, so that a test can reach them.
+ * The plugin providers of one test server. They are kept across restarts, because in-memory storage keeps its data in
+ * its provider. The transport, session expiry and consensus providers are wrapped under their original ids so that a
+ * test can control them.
  */
 final class TestPlugins {
     private final List<PluginProvider<?>> providers = new ArrayList<>();
@@ -30,21 +31,21 @@ final class TestPlugins {
     private volatile Optional<EarlyExpiry> expiry = Optional.empty();
 
     /**
-     * Finds the plugins.
+     * Discovers the plugins.
      *
-     * @param own plugins a test brings; one of these takes the place of a service of the same kind and id
-     * @param loader whose services the others are
+     * @param own the plugins that the test supplies; each replaces a service of the same kind and id
+     * @param loader the class loader in which the other plugins are discovered as services
      */
     TestPlugins(List<PluginProvider<?>> own, ClassLoader loader) {
         this(own, loader, PeerSockets.plain());
     }
 
     /**
-     * Finds the plugins.
+     * Discovers the plugins.
      *
-     * @param own plugins a test brings; one of these takes the place of a service of the same kind and id
-     * @param loader whose services the others are
-     * @param peerSockets for the links to other servers
+     * @param own the plugins that the test supplies; each replaces a service of the same kind and id
+     * @param loader the class loader in which the other plugins are discovered as services
+     * @param peerSockets the socket factory for links to other servers
      */
     TestPlugins(List<PluginProvider<?>> own, ClassLoader loader, PeerSockets peerSockets) {
         this.peerSockets = peerSockets;
@@ -79,22 +80,22 @@ final class TestPlugins {
         }
     }
 
-    /** For the start of a server. */
+    /** Returns the plugin source with which to start the server. */
     PluginSource source() {
         return PluginSource.instances(providers.toArray(new PluginProvider<?>[0]));
     }
 
-    /** The transport of the server that was started last. */
+    /** Returns the transport of the most recently started server. */
     CutTransport transport() {
         return transport.orElseThrow(() -> new IllegalStateException("no server has been started"));
     }
 
-    /** The session expiry of the server that was started last. */
+    /** Returns the session expiry of the most recently started server. */
     EarlyExpiry expiry() {
         return expiry.orElseThrow(() -> new IllegalStateException("no server has been started"));
     }
 
-    /** What a wrapped plugin says of itself is what it says. */
+    /** A provider wrapper that keeps the id and the settings of the wrapped provider. */
     private abstract static class Wrapped<T> implements PluginProvider<T> {
         final PluginProvider<T> provider;
 

@@ -6,7 +6,7 @@ import io.zookit.spi.consensus.Role;
 import java.util.Map;
 import java.util.Optional;
 
-/** One server with its data and its address, which it keeps over restarts. Any thread. */
+/** One test server, which keeps its data and its address across restarts. Thread-safe. */
 final class TestServer implements Servers {
     private static final String CLIENT_PORT = "clientPort";
     private static final String SECURE_CLIENT_PORT = "secureClientPort";
@@ -20,9 +20,9 @@ final class TestServer implements Servers {
     private volatile int port;
 
     /**
-     * @param settings keys and values of {@code zoo.cfg}
-     * @param plugins its parts, and how a test reaches them
-     * @param directory for its data; deleted at the end
+     * @param settings the {@code zoo.cfg} keys and values
+     * @param plugins the server's plugins, through which a test controls it
+     * @param directory the data directory, which is deleted on close
      */
     TestServer(Map<String, String> settings, TestPlugins plugins, TemporaryDirectory directory) {
         this.settings = Map.copyOf(settings);
@@ -31,9 +31,9 @@ final class TestServer implements Servers {
     }
 
     /**
-     * The parts of the server while it runs.
+     * Returns the plugins of the running server.
      *
-     * @throws IllegalStateException when it does not
+     * @throws IllegalStateException if the server is not running
      */
     TestPlugins plugins() {
         if (!isRunning()) {
@@ -42,19 +42,19 @@ final class TestServer implements Servers {
         return plugins;
     }
 
-    /** Whether it is started and has not ended by itself since. */
+    /** Returns whether the server was started and has not stopped since, on request or by itself. */
     boolean isRunning() {
         return running.filter(server -> !server.isStopped()).isPresent();
     }
 
-    /** What it is to its clients; looking while it is stopped. */
+    /** Returns the server's role, or LOOKING while it is stopped. */
     Role role() {
         return running.map(ZookitServer::role).orElse(Role.LOOKING);
     }
 
     /**
-     * Starts it, at any free port for the first time and at the same one from then on, so that clients find it again. Nothing happens
-     * when it is running.
+     * Starts the server, unless it is running. The first start uses a free port and later starts reuse it, so that
+     * clients can reconnect.
      */
     @Override
     public synchronized void start() {
@@ -66,7 +66,7 @@ final class TestServer implements Servers {
         if (isSecure) {
             config.set("secureClientPortAddress", HOST);
         }
-        // With a port for TLS alone there is no other, and that one is always as the settings say.
+        // If only a secure port is set, no plaintext port is opened. The secure port always comes from the settings.
         boolean isPlain = !isSecure || settings.containsKey(CLIENT_PORT);
         if (isPlain) {
             config.set("clientPortAddress", HOST);
@@ -80,14 +80,14 @@ final class TestServer implements Servers {
         port = started.clientAddress().getPort();
     }
 
-    /** Stops it. What it knows stays. */
+    /** Stops the server and keeps its data. */
     synchronized void stop() {
         Optional<ZookitServer> last = running;
         running = Optional.empty();
         last.ifPresent(ZookitServer::close);
     }
 
-    /** Where clients find it, also while it is stopped. */
+    /** Returns the connect string, which remains valid while the server is stopped. */
     String connectString() {
         return HOST + ":" + port;
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * An ensemble for the tests of one class: servers that elect a leader and agree on every write, in the process of the tests, on free
- * ports of 127.0.0.1.
+ * A JUnit 5 extension that runs an ensemble in the test JVM, on free ports of 127.0.0.1. The members elect a leader and
+ * replicate every write.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -21,16 +21,17 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  *
- * <p>In a static field, one ensemble serves all tests of the class and those nested in it; in a field of the instance, each test gets
- * a new one, which is what tests want that stop or cut off members. It begins empty, with all members serving, and when the tests are
- * over servers, threads and data are gone. What can happen to one member is told by {@link ZookitMember}.
+ * <p>In a static field, one ensemble serves all tests of the class and its nested classes. In an instance field, each
+ * test gets a new ensemble, which suits tests that stop or partition members. The ensemble starts empty, with all
+ * members serving. After the tests, the servers and their threads are stopped and the data is deleted.
+ * {@link ZookitMember} has the operations on individual members.
  *
- * <p>The clock of the ensemble is made for tests: a tick of 100 ms, so that a leader that is cut off steps down at once and sessions of
- * 200 ms are possible, but ten seconds of patience with a member that says nothing, because a busy machine is no fault that was asked
- * for. {@link #set} changes that.
+ * <p>The timeouts are tuned for tests. The tick is 100 ms, so a partitioned leader steps down at once and session
+ * timeouts can be as low as 200 ms. An unresponsive member is tolerated for ten seconds, so that a busy machine does
+ * not cause unintended failures. Use {@link #set} to change these values.
  *
- * <p>What configures ({@link #set}, {@link #onDisk}, {@link #plugin}) counts from the next ensemble on, so it belongs to the declaration
- * of the field. All methods may be called by any thread.
+ * <p>The configuration methods ({@link #set}, {@link #onDisk} and {@link #plugin}) affect only ensembles created
+ * afterwards, so call them in the field initializer. Thread-safe.
  */
 public final class ZookitEnsemble extends ServersExtension<Members> {
     private static final int MEMBERS_MIN = 2;
@@ -45,7 +46,7 @@ public final class ZookitEnsemble extends ServersExtension<Members> {
             100,
             "maxSessionTimeout",
             60_000,
-            // How soon members that were cut off or stopped are looked for again.
+            // Short election intervals let partitioned or stopped members rejoin quickly.
             "fastleader.minNotificationInterval",
             50,
             "fastleader.maxNotificationInterval",
@@ -60,9 +61,9 @@ public final class ZookitEnsemble extends ServersExtension<Members> {
     }
 
     /**
-     * An ensemble of servers that keep their data in memory.
+     * Returns an extension for an ensemble with in-memory storage.
      *
-     * @param members how many, from 2 to 9; three go on when one is lost
+     * @param members the number of members, from 2 to 9; three members tolerate the loss of one
      */
     public static ZookitEnsemble of(int members) {
         if (members < MEMBERS_MIN || members > MEMBERS_MAX) {
@@ -73,26 +74,26 @@ public final class ZookitEnsemble extends ServersExtension<Members> {
     }
 
     /**
-     * Sets a key for all members, as a line {@code key=value} of {@code zoo.cfg} would; the last value of a key wins. A wrong value, or a
-     * setting its plugin does not know, fails the tests with a message that says all that is wrong.
+     * Sets a {@code zoo.cfg} key for all members. The last value set for a key is used. An invalid value or an unknown
+     * plugin setting fails the tests with a message that lists all errors.
      *
-     * @param key such as {@code tickTime}
-     * @param value its text is the value
+     * @param key the key, such as {@code tickTime}
+     * @param value the value, which is converted to a string
      */
     public ZookitEnsemble set(String key, Object value) {
         declaration.set(key, value);
         return this;
     }
 
-    /** Keeps the data in files of temporary directories, as real servers would, with everything this costs. */
+    /** Stores the data in files in temporary directories, as in production. This is slower than the default. */
     public ZookitEnsemble onDisk() {
         declaration.onDisk();
         return this;
     }
 
     /**
-     * Adds a plugin. It takes the place of one of the same kind and id among the services; to choose one of another id, also
-     * {@link #set} {@code plugin.<kind>}. The instance is used for all starts of all members.
+     * Adds a plugin, replacing any discovered plugin of the same kind and id. To select a plugin with another id, also
+     * call {@link #set} with {@code plugin.<kind>}. All members use this provider instance for every start.
      */
     public ZookitEnsemble plugin(PluginProvider<?> provider) {
         declaration.plugin(provider);
@@ -100,58 +101,60 @@ public final class ZookitEnsemble extends ServersExtension<Members> {
     }
 
     /**
-     * What clients are given to connect: the addresses of all members, also of those that are stopped, separated by commas. It stays the
-     * same over restarts.
+     * Returns the connect string for clients: the comma-separated addresses of all members, including stopped ones. It
+     * does not change across restarts.
      *
-     * @throws IllegalStateException outside of tests
+     * @throws IllegalStateException if no test is running
      */
     public String connectString() {
         return members().stream().map(ZookitMember::connectString).collect(Collectors.joining(","));
     }
 
     /**
-     * All members, in the order of their ids.
+     * Returns all members, ordered by id.
      *
-     * @throws IllegalStateException outside of tests
+     * @throws IllegalStateException if no test is running
      */
     public List<ZookitMember> members() {
         return servers().all();
     }
 
     /**
-     * The leader. Waits for the end of an election, so that right after {@code leader().stop()} this is the next one.
+     * Returns the leader, waiting for an election to finish if necessary. Directly after {@code leader().stop()}, it
+     * therefore returns the new leader.
      *
-     * @throws IllegalStateException outside of tests, and when no member leads within 30 s
+     * @throws IllegalStateException if no test is running, or there is no leader within 30 s
      */
     public ZookitMember leader() {
         return servers().leader();
     }
 
     /**
-     * The members that follow the {@link #leader}, in the order of their ids: all others that are neither stopped nor cut off. Waits until
-     * they do.
+     * Returns the members other than the {@link #leader} that are neither stopped nor partitioned, ordered by id. Waits
+     * until they are following.
      *
-     * @throws IllegalStateException outside of tests, and when no member leads within 30 s
+     * @throws IllegalStateException if no test is running, or there is no leader within 30 s
      */
     public List<ZookitMember> followers() {
         return servers().followers();
     }
 
     /**
-     * Undoes what was done to members: joins all, starts all, and returns when all serve. For an {@code @AfterEach} of tests that share an
-     * ensemble.
+     * Reconnects all partitioned members, starts all stopped ones, and waits until all serve clients. Intended for the
+     * {@code @AfterEach} method of tests that share an ensemble.
      *
-     * @throws IllegalStateException outside of tests, and when they do not serve within 30 s
+     * @throws IllegalStateException if no test is running, or a member does not serve within 30 s
      */
     public void heal() {
         servers().heal();
     }
 
     /**
-     * Closes all connections of clients, as a network may do at any time. The clients come back to their sessions by themselves.
+     * Closes all client connections, as a network failure would. Clients reconnect and resume their sessions
+     * automatically.
      *
-     * @return how many were closed
-     * @throws IllegalStateException outside of tests
+     * @return the number of connections closed
+     * @throws IllegalStateException if no test is running
      */
     public int cutConnections() {
         return members().stream()
@@ -161,13 +164,13 @@ public final class ZookitEnsemble extends ServersExtension<Members> {
     }
 
     /**
-     * Ends a session as if it had been silent for longer than its timeout, wherever its client is connected, and returns when it has ended
-     * at all members that serve: its ephemeral znodes are gone and their watches have fired. Its client loses the connection, and learns
-     * the rest when it comes back.
+     * Expires a session as if it had timed out, whichever member its client is connected to. Returns when every serving
+     * member has closed the session, deleted its ephemeral znodes and triggered their watches. The client is
+     * disconnected and receives the expiry when it reconnects.
      *
-     * @param sessionId such as {@code ZooKeeper.getSessionId()} says
-     * @throws IllegalArgumentException when the ensemble has no such session
-     * @throws IllegalStateException outside of tests, when no member leads, or the leader is lost meanwhile
+     * @param sessionId the session id, as returned by {@code ZooKeeper.getSessionId()}
+     * @throws IllegalArgumentException if the ensemble has no such session
+     * @throws IllegalStateException if no test is running, there is no leader, or the leader is lost during the call
      */
     public void expireSession(long sessionId) {
         servers().expire(sessionId);

@@ -4,7 +4,7 @@ import io.zookit.spi.PluginProvider;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A server for the tests of one class, in the process of the tests, on a free port of 127.0.0.1.
+ * A JUnit 5 extension that runs a standalone server in the test JVM, on a free port of 127.0.0.1.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -18,44 +18,44 @@ import java.util.concurrent.CompletableFuture;
  * }
  * }</pre>
  *
- * <p>In a static field, one server serves all tests of the class and those nested in it; in a field of the instance, each test gets
- * a new one. It begins empty, and when the tests are over server, threads and data are gone. Several extensions are several
- * servers that share nothing; for several that are one ensemble there is {@link ZookitEnsemble}.
+ * <p>In a static field, one server serves all tests of the class and its nested classes. In an instance field, each
+ * test gets a new server. The server starts empty. After the tests, the server and its threads are stopped and the data
+ * is deleted. Several extensions run independent servers; for an ensemble, use {@link ZookitEnsemble}.
  *
- * <p>What configures ({@link #set}, {@link #onDisk}, {@link #plugin}) counts from the next server on, so it belongs to the
- * declaration of the field. All methods may be called by any thread.
+ * <p>The configuration methods ({@link #set}, {@link #onDisk} and {@link #plugin}) affect only servers created
+ * afterwards, so call them in the field initializer. Thread-safe.
  */
 public final class ZookitExtension extends ServersExtension<TestServer> {
     private final Declaration declaration = new Declaration();
 
     private ZookitExtension() {}
 
-    /** A single server that keeps its data in memory. */
+    /** Returns an extension for a standalone server with in-memory storage. */
     public static ZookitExtension standalone() {
         return new ZookitExtension();
     }
 
     /**
-     * Sets a key, as a line {@code key=value} of {@code zoo.cfg} would; the last value of a key wins. A wrong value, or a setting
-     * its plugin does not know, fails the tests with a message that says all that is wrong.
+     * Sets a {@code zoo.cfg} key. The last value set for a key is used. An invalid value or an unknown plugin setting
+     * fails the tests with a message that lists all errors.
      *
-     * @param key such as {@code tickTime}
-     * @param value its text is the value
+     * @param key the key, such as {@code tickTime}
+     * @param value the value, which is converted to a string
      */
     public ZookitExtension set(String key, Object value) {
         declaration.set(key, value);
         return this;
     }
 
-    /** Keeps the data in files of a temporary directory, as a real server would, with everything this costs. */
+    /** Stores the data in files in a temporary directory, as in production. This is slower than the default. */
     public ZookitExtension onDisk() {
         declaration.onDisk();
         return this;
     }
 
     /**
-     * Adds a plugin. It takes the place of one of the same kind and id among the services; to choose one of another id, also
-     * {@link #set} {@code plugin.<kind>}. The instance is used for all starts of the server.
+     * Adds a plugin, replacing any discovered plugin of the same kind and id. To select a plugin with another id, also
+     * call {@link #set} with {@code plugin.<kind>}. The server uses this provider instance for every start.
      */
     public ZookitExtension plugin(PluginProvider<?> provider) {
         declaration.plugin(provider);
@@ -63,39 +63,39 @@ public final class ZookitExtension extends ServersExtension<TestServer> {
     }
 
     /**
-     * What clients are given to connect, such as {@code 127.0.0.1:40123}. It stays the same when the server is stopped and started.
+     * Returns the connect string for clients, such as {@code 127.0.0.1:40123}. It does not change across restarts.
      *
-     * @throws IllegalStateException outside of tests
+     * @throws IllegalStateException if no test is running
      */
     public String connectString() {
         return servers().connectString();
     }
 
     /**
-     * Stops the server, and returns when it has stopped. Its data stay, and so do its sessions, each for its timeout from the next
-     * start on. Nothing happens when it is stopped.
+     * Stops the server and waits until it has stopped. Data and sessions are kept, and each session's timeout restarts
+     * at the next startup. Does nothing if the server is already stopped.
      *
-     * @throws IllegalStateException outside of tests
+     * @throws IllegalStateException if no test is running
      */
     public void stop() {
         servers().stop();
     }
 
     /**
-     * Starts the server again at the same port, and returns when it accepts clients. Nothing happens when it is running. A server
-     * that a test has stopped stays so, also for the next test, until it is started.
+     * Starts the server again on the same port and waits until it accepts clients. Does nothing if the server is
+     * running. A server that one test has stopped remains stopped for later tests until this method is called.
      *
-     * @throws IllegalStateException outside of tests
-     * @throws io.zookit.spi.transport.TransportException when another process has taken the port meanwhile
+     * @throws IllegalStateException if no test is running
+     * @throws io.zookit.spi.transport.TransportException if another process has taken the port
      */
     public void start() {
         servers().start();
     }
 
     /**
-     * Stops the server and starts it again. Clients lose their connections and come back to their sessions.
+     * Stops the server and starts it again. Clients are disconnected, and then reconnect and resume their sessions.
      *
-     * @throws IllegalStateException outside of tests
+     * @throws IllegalStateException if no test is running
      */
     public void restart() {
         stop();
@@ -103,23 +103,23 @@ public final class ZookitExtension extends ServersExtension<TestServer> {
     }
 
     /**
-     * Closes all connections that there are, as a network may do at any time. Their clients come back to their sessions by
-     * themselves, as nothing keeps them from it; to keep them from it, {@link #stop} the server.
+     * Closes all client connections, as a network failure would. Clients reconnect and resume their sessions
+     * automatically. To prevent that, {@link #stop} the server instead.
      *
-     * @return how many were closed
-     * @throws IllegalStateException when no server is running
+     * @return the number of connections closed
+     * @throws IllegalStateException if the server is not running
      */
     public int cutConnections() {
         return servers().plugins().transport().cut();
     }
 
     /**
-     * Ends a session as if it had been silent for longer than its timeout, and returns when it has ended: its ephemeral znodes are
-     * gone and their watches have fired. Its client loses the connection, and learns the rest when it comes back.
+     * Expires a session as if it had timed out. Returns when the server has closed the session, deleted its ephemeral
+     * znodes and triggered their watches. The client is disconnected and receives the expiry when it reconnects.
      *
-     * @param sessionId such as {@code ZooKeeper.getSessionId()} says
-     * @throws IllegalArgumentException when the server has no such session
-     * @throws IllegalStateException when no server is running, or it stops meanwhile
+     * @param sessionId the session id, as returned by {@code ZooKeeper.getSessionId()}
+     * @throws IllegalArgumentException if the server has no such session
+     * @throws IllegalStateException if the server is not running, or stops during the call
      */
     public void expireSession(long sessionId) {
         EarlyExpiry expiry = servers().plugins().expiry();

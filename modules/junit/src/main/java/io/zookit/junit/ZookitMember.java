@@ -4,8 +4,8 @@ import io.zookit.spi.consensus.Role;
 import java.util.Locale;
 
 /**
- * A member of a {@link ZookitEnsemble}, and what can happen to it. Whatever a test has done to one stays until it is undone, also for
- * the next test. All methods may be called by any thread.
+ * A member of a {@link ZookitEnsemble}, which a test can stop, restart and partition. A stopped or partitioned member
+ * stays that way, also in later tests that share the ensemble, until the change is undone. Thread-safe.
  */
 public final class ZookitMember {
     private final int id;
@@ -18,60 +18,67 @@ public final class ZookitMember {
         this.members = members;
     }
 
-    /** Its number among the members, from 1: the N of its {@code server.N} line. */
+    /** Returns the server id, which is the N of the member's {@code server.N} line. Ids start at 1. */
     public int id() {
         return id;
     }
 
-    /** What clients are given to connect to this one alone, such as {@code 127.0.0.1:40123}. It stays the same over restarts. */
+    /**
+     * Returns the connect string for this member only, such as {@code 127.0.0.1:40123}. It does not change across
+     * restarts.
+     */
     public String connectString() {
         return server.connectString();
     }
 
-    /** Whether it is started. */
+    /** Returns whether the member is running. */
     public boolean isRunning() {
         return server.isRunning();
     }
 
-    /** Whether it has been cut off from the others. */
+    /** Returns whether the member is partitioned from the others. */
     public boolean isCut() {
         return members.network().isCut(id);
     }
 
-    /** Whether it leads at the moment. */
+    /** Returns whether the member is currently the leader. */
     public boolean isLeader() {
         return role() == Role.LEADING;
     }
 
     /**
-     * Stops it, and returns when it has stopped; the others may not have noticed yet. Its data stay. Nothing happens when it is stopped.
+     * Stops the member and waits until it has stopped; the others may not have detected this yet. Its data is kept.
+     * Does nothing if the member is already stopped.
      */
     public void stop() {
         server.stop();
     }
 
     /**
-     * Starts it again with its data, at the same port, and returns when it has what the others have and serves clients; or at once, when
-     * there is no majority to serve with. Nothing happens when it is running.
+     * Starts the member again with its data, on the same port, unless it is running. Waits until it is synchronized and
+     * serves clients, or returns immediately if it is not part of a majority.
      *
-     * @throws io.zookit.spi.transport.TransportException when another process has taken the port meanwhile
-     * @throws IllegalStateException when it does not serve within 30 s
+     * @throws io.zookit.spi.transport.TransportException if another process has taken the port
+     * @throws IllegalStateException if the member does not serve within 30 s
      */
     public void start() {
         server.start();
         members.awaitServing(this);
     }
 
-    /** Stops it and starts it again. Its clients lose their connections and come back to their sessions, here or elsewhere. */
+    /**
+     * Stops the member and starts it again. Its clients are disconnected, and resume their sessions on this or another
+     * member.
+     */
     public void restart() {
         stop();
         start();
     }
 
     /**
-     * Cuts it off from the other members: the links between them break, and none reaches another until it is joined again. Clients
-     * still reach it, but it does not serve them without a majority. Returns when it has noticed; the others may not have yet. Nothing
-     * happens when it is cut off.
+     * Partitions the member from the others: its links to them are closed, and new ones are refused until it rejoins.
+     * Clients can still reach it, but it does not serve them without a majority. Waits until the member has detected
+     * the partition; the others may not have yet. Does nothing if the member is already partitioned.
      */
     public void cut() {
         members.network().cut(id);
@@ -79,10 +86,10 @@ public final class ZookitMember {
     }
 
     /**
-     * Undoes {@link #cut}, and returns when it has what the others have and serves clients; or at once, when there is no majority to serve
-     * with, or it is stopped.
+     * Ends the partition created by {@link #cut}. Waits until the member is synchronized and serves clients, or returns
+     * immediately if it is stopped or not part of a majority.
      *
-     * @throws IllegalStateException when it does not serve within 30 s
+     * @throws IllegalStateException if the member does not serve within 30 s
      */
     public void join() {
         members.network().join(id);
@@ -90,11 +97,11 @@ public final class ZookitMember {
     }
 
     /**
-     * Closes all connections of clients that there are, as a network may do at any time. The clients come back to their sessions by
-     * themselves, here or at another member.
+     * Closes all client connections of this member, as a network failure would. Clients automatically resume their
+     * sessions on this or another member.
      *
-     * @return how many were closed
-     * @throws IllegalStateException when it is stopped
+     * @return the number of connections closed
+     * @throws IllegalStateException if the member is stopped
      */
     public int cutConnections() {
         return server.plugins().transport().cut();
@@ -108,7 +115,7 @@ public final class ZookitMember {
         return server;
     }
 
-    /** For messages, such as {@code member 2 (following, 127.0.0.1:40123)}. */
+    /** Returns a description for messages, such as {@code member 2 (following, 127.0.0.1:40123)}. */
     @Override
     public String toString() {
         String state = isRunning() ? role().name().toLowerCase(Locale.ROOT) : "stopped";

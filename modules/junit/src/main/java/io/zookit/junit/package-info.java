@@ -1,7 +1,7 @@
 /**
- * Servers for the tests of programs that use one: {@link io.zookit.junit.ZookitExtension} runs a server and
- * {@link io.zookit.junit.ZookitEnsemble} several in the process of the tests, and they do to them what networks and operators do:
- * restarts, lost connections, expired sessions, members that are cut off.
+ * In-process servers for application tests. {@link io.zookit.junit.ZookitExtension} runs a standalone server and
+ * {@link io.zookit.junit.ZookitEnsemble} runs an ensemble. Tests can inject restarts, connection loss, session expiry
+ * and network partitions.
  */
 @NullMarked
 package io.zookit.junit;
