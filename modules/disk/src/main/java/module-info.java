@@ -1,4 +1,4 @@
-/** The file calls of a storage, such that a test can be the disk; the lock on a directory; small values in files. */
+/** Support for file-based storage plugins: replaceable file operations, directory locks and value files. */
 module io.zookit.disk {
     requires transitive io.zookit.spi;
     requires jdk.unsupported;

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A directory that belongs to this storage until it is closed: the operating system keeps the lock on its file {@code lock} and
- * drops it when the process ends, however it ends.
+ * An exclusive lock on a storage directory, held until it is closed. It is an operating system lock on the file
+ * {@code lock}, so it is released when the process exits for any reason.
  *
- * @param path the directory, without links
- * @param lock the lock on its file
+ * @param path the real path of the directory, with symbolic links resolved
+ * @param lock the lock on the lock file
  */
 public record DirectoryLock(Path path, AutoCloseable lock) implements AutoCloseable {
-    /** The name of the file. */
+    /** The name of the lock file. */
     public static final String FILE_NAME = "lock";
 
     /**
-     * Creates a directory where it is missing, locks it, and clears away unfinished files of an earlier process.
+     * Creates a directory if it does not exist, and locks it.
      *
-     * @throws StorageException when that is not possible, naming the directory
+     * @throws StorageException if the directory cannot be created or locked; the message names the directory
      */
     public static DirectoryLock acquire(DiskCalls disk, Path directory) {
         Path path;
@@ -42,9 +42,9 @@ public record DirectoryLock(Path path, AutoCloseable lock) implements AutoClosea
     }
 
     /**
-     * Deletes what an unfinished write has left.
+     * Deletes the temporary files that interrupted writes have left in the directory.
      *
-     * @throws StorageException when that fails
+     * @throws StorageException if they cannot be deleted
      */
     public void removeUnfinished(DiskCalls disk) {
         try {
@@ -53,7 +53,7 @@ public record DirectoryLock(Path path, AutoCloseable lock) implements AutoClosea
                     disk.delete(path.resolve(name));
                 }
             }
-            // Names that an earlier process made and did not force must not be lost after they have been relied upon.
+            // An earlier process may have created files without forcing the directory. Make them durable before use.
             disk.forceDirectory(path);
         } catch (IOException e) {
             throw DiskFailure.of("clear unfinished files in", path, e);

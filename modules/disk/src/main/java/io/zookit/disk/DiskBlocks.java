@@ -3,31 +3,31 @@ package io.zookit.disk;
 import java.nio.ByteBuffer;
 
 /**
- * The unit in which the log is written. Whole blocks, from memory that begins at a block too, may go to the disk past the memory of
- * the system (see {@link DiskCalls.Access#WRITE_BLOCKS}).
+ * Block alignment for log writes. Whole blocks written from a block-aligned buffer can bypass the page cache (see
+ * {@link DiskCalls.Access#WRITE_BLOCKS}).
  */
 public final class DiskBlocks {
-    /** The usual block of file systems, and a multiple of what disks write at once. */
+    /** The block size in bytes: the usual file system block size, and a multiple of common sector sizes. */
     public static final int BYTES = 4096;
 
     private DiskBlocks() {}
 
-    /** A zeroed buffer from which blocks can be written. */
+    /** Returns a zeroed, block-aligned direct buffer with at least the given capacity. */
     public static ByteBuffer allocate(int bytes) {
         return ByteBuffer.allocateDirect(roundUp(bytes) + BYTES - 1).alignedSlice(BYTES);
     }
 
-    /** The length in bytes of as many whole blocks as hold this many. */
+    /** Rounds a length in bytes up to a multiple of the block size. */
     public static int roundUp(int bytes) {
         return Math.toIntExact(roundUp((long) bytes));
     }
 
-    /** The length in bytes of as many whole blocks as hold this many. */
+    /** Rounds a length in bytes up to a multiple of the block size. */
     public static long roundUp(long bytes) {
         return Math.addExact(bytes, BYTES - 1) & -BYTES;
     }
 
-    /** How far into its block an offset is. */
+    /** Returns the position of an offset within its block. */
     public static int within(long offset) {
         return (int) (offset & (BYTES - 1));
     }

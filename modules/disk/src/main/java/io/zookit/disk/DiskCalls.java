@@ -6,68 +6,70 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every call a storage makes to the file system, so that a test can be the disk: record the calls, fail one, or cut the power
- * and keep any part of what was not forced. Safe for all threads.
+ * The file system operations that a storage uses. Tests substitute an implementation that records calls, injects
+ * failures, or simulates a power failure that keeps an arbitrary part of the unforced writes. Thread-safe.
  *
- * <p>What a call changes is durable only after the force that covers it: {@link DiskFile#force} for bytes and length,
- * {@link #forceDirectory} for names.
+ * <p>A change is durable only after the corresponding force: {@link DiskFile#force} for file content and length, and
+ * {@link #forceDirectory} for directory entries.
  */
 public interface DiskCalls {
-    /** How a file is opened. */
+    /** The mode in which a file is opened. */
     enum Access {
-        /** An existing file, for reading. */
+        /** Opens an existing file for reading. */
         READ,
-        /** An existing file, for reading and writing. */
+        /** Opens an existing file for reading and writing. */
         WRITE,
-        /** A new empty file for reading and writing, in place of any that had the name. */
+        /** Creates an empty file for reading and writing, replacing any existing file of that name. */
         CREATE,
         /**
-         * An existing file that is only written, in whole blocks at multiples of {@link DiskBlocks#BYTES} from a buffer of
-         * {@link DiskBlocks#allocate}: where the system can, the bytes go from there to the disk without a copy.
+         * Opens an existing file for writing only, with direct I/O if the system supports it. Writes must be whole
+         * blocks, at offsets that are multiples of {@link DiskBlocks#BYTES}, from a buffer created by
+         * {@link DiskBlocks#allocate}.
          */
         WRITE_BLOCKS,
-        /** As {@link #CREATE}, but to be written like {@link #WRITE_BLOCKS}. */
+        /** Creates a file like {@link #CREATE}, to be written like {@link #WRITE_BLOCKS}. */
         CREATE_BLOCKS
     }
 
     /**
      * Opens a file.
      *
-     * @throws java.nio.file.NoSuchFileException when it is not there and access is not {@link Access#CREATE}
+     * @throws java.nio.file.NoSuchFileException if the file does not exist and the mode is neither
+     *     {@link Access#CREATE} nor {@link Access#CREATE_BLOCKS}
      */
     DiskFile open(Path file, Access access) throws IOException;
 
-    /** Gives a file another name in the same directory, in place of any that had it: both happen or neither. */
+    /** Atomically renames a file within its directory, replacing any existing file of the new name. */
     void rename(Path from, Path to) throws IOException;
 
-    /** Deletes a file that exists. */
+    /** Deletes an existing file. */
     void delete(Path file) throws IOException;
 
-    /** Makes the names in a directory durable. */
+    /** Makes the entries of a directory durable. */
     void forceDirectory(Path directory) throws IOException;
 
-    /** The names in a directory, in no order. */
+    /** Returns the file names in a directory, in no particular order. */
     List<String> list(Path directory) throws IOException;
 
     /**
-     * Creates a directory and those above it where they are missing.
+     * Creates a directory and any missing parent directories.
      *
-     * @return its one true path, without links
+     * @return the real path of the directory, with symbolic links resolved
      */
     Path createDirectories(Path directory) throws IOException;
 
     /**
-     * Creates a file if it is missing and locks it until the result is closed. Nothing else ever opens the file.
+     * Locks a file until the result is closed, creating the file if necessary. No other code may open the file.
      *
-     * @return the lock, or {@code null} when it is held already, by this process or by another one
+     * @return the lock, or {@code null} if this or another process already holds it
      */
     @Nullable
     AutoCloseable tryLock(Path file) throws IOException;
 
-    /** How many more bytes can be written in a directory, as far as the system tells. */
+    /** Returns the free space available to a directory in bytes, as reported by the operating system. */
     long usableBytes(Path directory) throws IOException;
 
-    /** When a file was last written, milliseconds since 1970; -1 when that is not known. */
+    /** Returns the modification time of a file in milliseconds since 1970, or -1 if it is unknown. */
     default long writtenMillis(Path file) throws IOException {
         return -1;
     }

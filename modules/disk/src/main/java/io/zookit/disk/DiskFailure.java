@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 
-/** Turns a failed file call into an exception that says what was tried, where, and what to do. */
+/** Converts an I/O error into an exception whose message gives the operation, the file and, if known, a remedy. */
 public final class DiskFailure {
     private DiskFailure() {}
 
     /**
-     * The exception to throw.
+     * Returns the exception to throw for a failed operation.
      *
-     * @param attempt a verb that is followed by the file
+     * @param attempt the operation, as a verb that completes the message "cannot (verb) (file)"
      */
     public static StorageException of(String attempt, Path file, IOException cause) {
         return new StorageException("cannot " + attempt + " " + file + ": " + reason(cause), cause);

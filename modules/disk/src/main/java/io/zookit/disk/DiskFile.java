@@ -4,24 +4,24 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An open file. All access is by position, so several threads may read while one writes elsewhere in it. */
+/** An open file. All access is positional, so several threads may read while one thread writes to another region. */
 public interface DiskFile extends Closeable {
     /**
-     * Reads until the buffer is full or the file ends.
+     * Reads until the buffer is full or the end of the file is reached.
      *
-     * @return bytes read, 0 at the end of the file
+     * @return the number of bytes read, which is 0 at the end of the file
      */
     int read(ByteBuffer into, long offset) throws IOException;
 
-    /** Writes the buffer from position to limit, all of it. */
+    /** Writes all bytes of the buffer from position to limit. */
     void write(ByteBuffer from, long offset) throws IOException;
 
-    /** Makes bytes and length durable; the time of change and the like may be left out. */
+    /** Makes the content and the length durable. Other metadata, such as the modification time, may not be. */
     void force() throws IOException;
 
-    /** Cuts the file to a length. */
+    /** Truncates the file to the given length. */
     void truncate(long length) throws IOException;
 
-    /** The length, in bytes. */
+    /** Returns the file length in bytes. */
     long length() throws IOException;
 }

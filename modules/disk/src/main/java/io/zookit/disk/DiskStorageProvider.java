@@ -5,14 +5,14 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
 
 /**
- * Provides a storage that makes all its file calls through {@link DiskCalls}, so that a test can be the disk. A server calls
- * {@link #create(PluginContext)}, which gives the same on the disk of the machine.
+ * Provides a storage that performs all file operations through {@link DiskCalls}, so that tests can supply a simulated
+ * disk. A server calls {@link #create(PluginContext)}, which creates the same storage on the real file system.
  */
 public interface DiskStorageProvider extends StorageProvider {
     /**
-     * Makes the storage on a disk, not open yet.
+     * Creates the storage on the given disk, without opening it.
      *
-     * @param disk gets every file call
+     * @param disk performs every file operation
      */
     Storage create(PluginContext context, DiskCalls disk);
 }

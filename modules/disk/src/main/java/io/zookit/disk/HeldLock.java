@@ -9,22 +9,24 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock on a file, held against other processes and against the rest of this one.
+ * A file lock that excludes both other processes and other users within this process.
  *
- * <p>The operating system's lock belongs to the process, and the process loses it as soon as it closes <em>any</em> channel of the
- * file. A second attempt in the process that holds the lock must therefore not even open the file. So each attempt first locks a file
- * beside it, the <em>claim</em>. The Java runtime keeps one table of all file locks of the process, by the identity of the file: the
- * table refuses the second claim, whatever the path and whichever class loader the caller comes from. It does not matter that closing
- * a refused claim gives away the system's lock on that file, because only the entry in the table counts. For the same reason the claim
- * is shared: it must not keep another process away, which the lock itself does.
+ * <p>An operating system lock belongs to the process, which loses it when it closes <em>any</em> channel of the file. A
+ * second attempt in the process that holds the lock must therefore not even open the file. To ensure this, each attempt
+ * first locks a sibling file, the <em>claim</em>. The JVM keeps one table of all its file locks, keyed by file
+ * identity, and rejects a second claim regardless of the path or the caller's class loader.
  *
- * @param lock kept for as long as it is held: the table forgets a lock that the garbage collector has taken
- * @param claim as {@code lock}
+ * <p>Closing the channel of a rejected claim releases the operating system's lock on the claim file. That is harmless,
+ * because only the entry in the JVM's table matters. For the same reason the claim is a shared lock: excluding other
+ * processes is the job of the main lock.
+ *
+ * @param lock the main lock; it must stay referenced, because the JVM's table drops garbage-collected locks
+ * @param claim the lock on the claim file, which must also stay referenced
  */
 record HeldLock(FileLock lock, FileLock claim) implements AutoCloseable {
     private static final String CLAIM_SUFFIX = ".claim";
 
-    /** The lock, or {@code null} when it is held by this process or by another one. */
+    /** Returns the lock, or {@code null} if this or another process already holds it. */
     static @Nullable HeldLock tryLock(Path file) throws IOException {
         FileLock claim = tryLock(file.resolveSibling(file.getFileName() + CLAIM_SUFFIX), true);
         if (claim == null) {
@@ -57,7 +59,7 @@ record HeldLock(FileLock lock, FileLock claim) implements AutoCloseable {
         return lock;
     }
 
-    /** Gives the lock back, and the claim after it: in between, the file would be opened a second time. */
+    /** Releases the lock before the claim. In the opposite order, another attempt could open the locked file. */
     @Override
     public void close() throws IOException {
         try {

@@ -10,13 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A note beside the snapshots that says in which other directory the log is. It is there as long as there is a log. Without it a server that has
- * lost its {@code dataLogDir} would look for the log beside the snapshots, find none, and serve an old state.
+ * A marker file in the snapshot directory that records the location of a separate log directory. The marker exists as
+ * long as the log does. Without it, a server whose {@code dataLogDir} setting was lost would find no log in the
+ * snapshot directory and serve stale data.
  *
- * <p>Called by the thread that opens the storage, then by the log thread.
+ * <p>Not thread-safe; used by the thread that opens the storage, and afterwards by the log thread.
  */
 public final class LogPlace {
-    /** The name of the note: that of the key in {@code zoo.cfg}. */
+    /** The name of the marker file, which is the same as the {@code zoo.cfg} key. */
     static final String NAME = "dataLogDir";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogPlace.class);
@@ -24,17 +25,17 @@ public final class LogPlace {
     private final DiskCalls disk;
     private final Path data;
     private final Path log;
-    /** What {@code dataLogDir} says: the log has a folder of its own there. */
+    /** The value of {@code dataLogDir}. The log is in a subdirectory of it. */
     private final String configured;
 
     private final ValueFiles notes;
     private @Nullable String noted;
 
     /**
-     * Reads what is noted.
+     * Reads the marker, if there is one.
      *
-     * @param data the directory of snapshots, locked
-     * @param log the directory of the log, locked, which may be the same
+     * @param data the locked snapshot directory
+     * @param log the locked log directory, which may be the same
      */
     LogPlace(DiskCalls disk, Path data, Path log) {
         this.disk = disk;
@@ -46,12 +47,12 @@ public final class LogPlace {
         this.noted = stored == null ? null : new String(stored, StandardCharsets.UTF_8).strip();
     }
 
-    /** Whether there has to be a log. */
+    /** Returns whether the marker exists, in which case a log must exist too. */
     boolean isNoted() {
         return noted != null;
     }
 
-    /** The exception for a directory that has no log although there has to be one. */
+    /** Returns the exception to throw if the marker exists but the log directory contains no log. */
     StorageException missing() {
         return new StorageException(
                 "the log that belongs to " + data + " is in " + noted + ", and there is none in " + log
@@ -63,7 +64,7 @@ public final class LogPlace {
                 null);
     }
 
-    /** The log has its first file, which is durable, or was opened with some. */
+    /** Records that the log has files. Call this once the first file is durable, or after opening a non-empty log. */
     public void begins() {
         if (data.equals(log)) {
             ends();
@@ -72,7 +73,7 @@ public final class LogPlace {
                 notes.put(NAME, configured.getBytes(StandardCharsets.UTF_8));
                 noted = configured;
             } catch (StorageException failure) {
-                // The transactions are safe, and the next start tries again.
+                // The transactions are safe, and the next startup retries.
                 LOGGER.warn(
                         "It could not be noted that the log is in {}; keep dataLogDir in the configuration: {}",
                         log,
@@ -82,9 +83,9 @@ public final class LogPlace {
     }
 
     /**
-     * The log is about to lose its last file, or was opened without any.
+     * Deletes the marker. Call this before deleting the last log file, or after opening an empty log.
      *
-     * @throws StorageException when the disk refuses
+     * @throws StorageException if the marker cannot be deleted
      */
     public void ends() {
         if (noted != null) {

@@ -10,20 +10,21 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 /**
- * What a purge needs to know of a storage that another process may have open.
+ * The files to consider when purging a storage that another process may have open.
  *
- * @param snapshots made for the purge: it reads and deletes files, and holds no lock
- * @param log the files of the log by the zxid they begin with
+ * @param snapshots a snapshot store created for the purge, which reads and deletes files without holding a lock
+ * @param log the log files, keyed by their first zxid
  */
 public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log) {
     /**
-     * Deletes old snapshots, and the log before the oldest that stays. A server needs none of it: it starts with the newest sound snapshot,
-     * and sends one to a server that lacks what the log no longer has. Nothing that is new to the log or the snapshots meanwhile is touched.
+     * Deletes old snapshots, and the log files that precede the oldest retained snapshot. A running server needs none
+     * of them: it recovers from the newest valid snapshot, and sends a snapshot to a server that lacks purged
+     * transactions. Log files and snapshots created during the purge are not touched.
      *
-     * <p>As long as there are fewer sound snapshots than are to stay, the whole log stays too: it brings back what a snapshot had that is damaged
-     * by the next start.
+     * <p>If there are fewer than {@code count} valid snapshots, the whole log is kept, so that the state can be
+     * recovered if a snapshot is corrupt at the next startup.
      *
-     * @throws StorageException when that fails
+     * @throws StorageException if the purge fails
      */
     void purge(DiskCalls disk, int count) {
         boolean areEnough = SnapshotsOnDisk.soundOnes(snapshots, count) == count;
@@ -31,7 +32,7 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
         if (!areEnough) {
             return;
         }
-        // Oldest first, each deletion durable before the next: what an interruption leaves is a log without a hole.
+        // Delete oldest first and make each deletion durable, so that an interruption leaves no gap in the log.
         Iterator<Map.Entry<Long, Path>> files = log.entrySet().iterator();
         Map.Entry<Long, Path> file = files.hasNext() ? files.next() : null;
         while (file != null && files.hasNext()) {
@@ -45,15 +46,15 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
     }
 
     /**
-     * Deletes a file, durably. It may be gone: a server and a tool can purge at the same time.
+     * Durably deletes a file. A missing file is not an error, because a server and a tool may purge concurrently.
      *
-     * @throws StorageException when that fails
+     * @throws StorageException if the deletion fails
      */
     public static void delete(DiskCalls disk, Path file) {
         try {
             disk.delete(file);
         } catch (NoSuchFileException purgedByAnother) {
-            // Its name may not be gone for good yet.
+            // The other deletion may not be durable yet, so the directory is still forced.
         } catch (IOException e) {
             throw DiskFailure.of("delete", file, e);
         }

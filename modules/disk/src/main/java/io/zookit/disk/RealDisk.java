@@ -20,16 +20,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file system of the machine. A thread that uses it must not be interrupted: the file in use would be closed. */
+/** The real file system. A thread that uses it must not be interrupted, because that closes the file in use. */
 public final class RealDisk implements DiskCalls {
     private static final Logger LOGGER = LoggerFactory.getLogger(RealDisk.class);
 
     private final boolean pastTheCache;
     private final Map<Path, Boolean> directoriesTried = new ConcurrentHashMap<>();
 
-    /**
-     * @param pastTheCache whether blocks go past the page cache of the system where it can do that
-     */
+    /** @param pastTheCache whether block writes use direct I/O, bypassing the page cache, where that is supported */
     public RealDisk(boolean pastTheCache) {
         this.pastTheCache = pastTheCache;
     }
@@ -51,7 +49,10 @@ public final class RealDisk implements DiskCalls {
         return new ChannelFile(FileChannel.open(file, options));
     }
 
-    /** Not every file system can, and some say so only when they are written to: one block is written to see. */
+    /**
+     * Returns whether a directory supports direct I/O. Some file systems reject it only on the first write, so the
+     * check writes one block.
+     */
     private boolean goesPastTheCache(Path directory) {
         return directoriesTried.computeIfAbsent(directory, RealDisk::tryDirectly);
     }
@@ -116,18 +117,21 @@ public final class RealDisk implements DiskCalls {
         while (last.getParent() != null && !Files.isDirectory(last)) {
             last = last.getParent();
         }
-        // Early releases of Java 17 take a link to a directory for a file that has the name already.
+        // In early Java 17 releases, creating directories fails if the path is a symbolic link to a directory.
         Path there = Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
         Path created = there.toRealPath();
         forceNames(created, last.toRealPath());
         if (pastTheCache) {
-            // Tried here, before there are several threads.
+            // Probe for direct I/O now, before other threads use the directory.
             goesPastTheCache(created);
         }
         return created;
     }
 
-    /** A new directory is lost with the power, and all in it, until its name was forced; an earlier start may have died before that. */
+    /**
+     * Makes the directory entries that lead to a directory durable. Until then, a power failure can lose a new
+     * directory and all its content. An earlier process may have crashed before this step.
+     */
     private void forceNames(Path created, Path existing) throws IOException {
         Path above = created.getParent();
         while (above != null && Files.isReadable(above)) {
@@ -146,7 +150,7 @@ public final class RealDisk implements DiskCalls {
         return Files.getFileStore(directory).getUsableSpace();
     }
 
-    /** A file behind a channel. */
+    /** A file accessed through a file channel. */
     private record ChannelFile(FileChannel channel) implements DiskFile {
         @Override
         public int read(ByteBuffer into, long offset) throws IOException {

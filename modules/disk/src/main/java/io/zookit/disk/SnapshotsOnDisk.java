@@ -19,37 +19,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshots of a storage that keeps them in files, whatever their format: one is written at a time, and a purge keeps as many as it
- * should of those that can be read. May be used by any thread, as {@link SnapshotStore} says.
+ * A base class for a file-based {@link SnapshotStore} of any format. It ensures that only one snapshot is written at a
+ * time, and that a purge counts only readable snapshots as retained. Thread-safe.
  */
 public abstract class SnapshotsOnDisk implements SnapshotStore {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotsOnDisk.class);
 
     private final AtomicBoolean writing = new AtomicBoolean();
-    // Read from end to end by this process, so that a purge need not read them all again each time.
+    // Snapshots that this process has read completely, so that later purges need not verify them again.
     private final Set<Long> sound = ConcurrentHashMap.newKeySet();
 
-    /** No snapshot is known to be sound yet. */
+    /** Creates a store in which no snapshot has been verified yet. */
     protected SnapshotsOnDisk() {}
 
     /**
-     * Begins to write a file.
+     * Starts writing a snapshot file.
      *
-     * @param whenOver to be run once, when the writer is closed
+     * @param whenOver a callback that the writer must run once, when it is closed
      */
     protected abstract SnapshotWriter writeFile(long zxid, Runnable whenOver);
 
     /**
-     * Reads a file from end to end.
+     * Reads a whole snapshot file.
      *
-     * @throws StorageException when it is not there, or damaged, or cannot be read
+     * @throws StorageException if the file is missing, corrupt or unreadable
      */
     protected abstract void readFile(long zxid, SnapshotSink sink);
 
     /**
-     * Deletes all files of a snapshot, for good.
+     * Durably deletes all files of a snapshot.
      *
-     * @throws StorageException when the disk refuses
+     * @throws StorageException if a file cannot be deleted
      */
     protected abstract void deleteFiles(long zxid);
 
@@ -85,7 +85,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
             next++;
         }
         if (kept.size() == count) {
-            // Oldest first: what an interruption leaves are the newest.
+            // Delete oldest first, so that an interruption leaves the newest snapshots.
             for (int i = all.size() - 1; i >= next; i--) {
                 deleteFiles(all.get(i));
                 sound.remove(all.get(i));
@@ -106,9 +106,10 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     }
 
     /**
-     * Reads snapshots, the newest first, until enough of them are sound; a purge does not read these again.
+     * Verifies snapshots, newest first, until {@code count} valid ones are found. The following purge does not read
+     * those again.
      *
-     * @return how many are sound, at most {@code count}
+     * @return the number of valid snapshots found, at most {@code count}
      */
     static int soundOnes(SnapshotStore snapshots, int count) {
         int sound = 0;
@@ -136,7 +137,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
         }
     }
 
-    /** Takes everything and keeps nothing. */
+    /** A sink that discards everything. */
     private enum Nowhere implements SnapshotSink {
         INSTANCE;
 

@@ -8,8 +8,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directories of a storage, one for its log and one for the rest, which may be the same. Locked from {@link #lock} until they are
- * closed. Whatever else is open with them is closed before, the newest first. Used by the thread that opens and closes the storage.
+ * The log directory and the data directory of a storage, which may be the same. They are locked from {@link #lock}
+ * until this object is closed. Registered resources are closed first, in reverse order of registration. Not
+ * thread-safe; used by the thread that opens and closes the storage.
  */
 public final class StorageDirectories implements AutoCloseable {
     private final DiskCalls disk;
@@ -21,10 +22,10 @@ public final class StorageDirectories implements AutoCloseable {
     private @Nullable LogPlace logPlace;
 
     /**
-     * Touches nothing yet.
+     * Creates the object without accessing the disk.
      *
-     * @param data of snapshots and values
-     * @param log of the log
+     * @param data the directory for snapshots and values
+     * @param log the directory for the log
      */
     public StorageDirectories(DiskCalls disk, Path data, Path log) {
         this.disk = disk;
@@ -33,9 +34,9 @@ public final class StorageDirectories implements AutoCloseable {
     }
 
     /**
-     * Creates the directories where they are missing, and locks them. Called once.
+     * Creates any missing directories and locks them. Called once.
      *
-     * @throws StorageException when one of them cannot be written, or is in use
+     * @throws StorageException if a directory is not writable or is in use
      */
     public void lock() {
         DirectoryLock first = acquire(configuredData);
@@ -45,8 +46,9 @@ public final class StorageDirectories implements AutoCloseable {
     }
 
     /**
-     * What is noted of the place of the log. A storage need not use it; one that does tells its files by {@link StorageOnDisk#findFiles}. Its log
-     * says when it is opened, gets its first file and loses its last one.
+     * Returns the marker that records the log's location. Using it is optional. A storage that uses it must implement
+     * {@link StorageOnDisk#findFiles}, and its log must update the marker when it is opened, creates its first file and
+     * deletes its last file.
      */
     public LogPlace logPlace() {
         if (logPlace == null) {
@@ -59,7 +61,7 @@ public final class StorageDirectories implements AutoCloseable {
         try {
             return lock.path().equals(disk.createDirectories(directory));
         } catch (IOException e) {
-            // Acquiring it says what is wrong.
+            // The attempt to lock the directory will report the error.
             return false;
         }
     }
@@ -72,27 +74,27 @@ public final class StorageDirectories implements AutoCloseable {
         return disk;
     }
 
-    /** The directory of snapshots and values as it was configured, also while nothing is open. */
+    /** Returns the configured directory for snapshots and values. Available even while the storage is closed. */
     Path configuredData() {
         return configuredData;
     }
 
-    /** The directory of the log as it was configured, also while nothing is open. */
+    /** Returns the configured log directory. Available even while the storage is closed. */
     Path configuredLog() {
         return configuredLog;
     }
 
-    /** The directory of snapshots and values, without links. */
+    /** Returns the real path of the directory for snapshots and values. */
     public Path data() {
         return locked(data).path();
     }
 
-    /** The directory of the log, without links. */
+    /** Returns the real path of the log directory. */
     public Path log() {
         return locked(log).path();
     }
 
-    /** Whether it is one directory for everything. */
+    /** Returns whether the log directory and the data directory are the same. */
     public boolean areOne() {
         return locked(data) == locked(log);
     }
@@ -105,9 +107,9 @@ public final class StorageDirectories implements AutoCloseable {
     }
 
     /**
-     * Deletes what unfinished writes of an earlier process have left.
+     * Deletes the temporary files that an earlier process has left.
      *
-     * @throws StorageException when that fails
+     * @throws StorageException if they cannot be deleted
      */
     public void removeUnfinished() {
         locked(data).removeUnfinished(disk);
@@ -116,20 +118,23 @@ public final class StorageDirectories implements AutoCloseable {
         }
     }
 
-    /** Has something closed before the directories are released, and before whatever was given earlier; returns it. */
+    /**
+     * Registers a resource and returns it. The resource is closed before those registered earlier, and before the
+     * directories are unlocked.
+     */
     public <T extends AutoCloseable> T closing(T resource) {
         open.push(resource);
         return resource;
     }
 
-    /** Where they are, as configured, for people. */
+    /** Returns a human-readable description of the configured directories. */
     public String location() {
         return configuredData.equals(configuredLog)
                 ? configuredData.toString()
                 : "snapshots in " + configuredData + ", log in " + configuredLog;
     }
 
-    /** The space that is left, in bytes, where there is less of it; {@link Long#MAX_VALUE} where that is not told. */
+    /** Returns the free space in bytes of the directory that has less, or {@link Long#MAX_VALUE} if it is unknown. */
     public long usableBytes() {
         return Math.min(usableBytes(data()), usableBytes(log()));
     }
@@ -138,15 +143,15 @@ public final class StorageDirectories implements AutoCloseable {
         try {
             return disk.usableBytes(directory);
         } catch (IOException untold) {
-            // Not worth stopping for: should the disk be broken, the next write says so.
+            // This is no reason to stop the server. If the disk has failed, the next write will report it.
             return Long.MAX_VALUE;
         }
     }
 
     /**
-     * Closes everything, also when something fails to close. Nothing happens when nothing is open.
+     * Closes all resources and locks, even if some fail to close. Does nothing if none is open.
      *
-     * @throws RuntimeException the first failure, with the others as suppressed ones
+     * @throws RuntimeException the first failure, with any others as suppressed exceptions
      */
     @Override
     public void close() {

@@ -10,38 +10,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A storage that keeps files in two directories, which may be one, whatever their format: the directories are locked while it is open.
- * Opened and closed by the server's main thread.
+ * A base class for a file-based storage of any format. It uses a data directory and a log directory, which may be the
+ * same, and locks them while it is open. The server's main thread opens and closes it.
  */
 public abstract class StorageOnDisk implements Storage {
     private final StorageDirectories directories;
     private final List<String> repairs = new ArrayList<>();
     private @Nullable Parts parts;
 
-    /** What there is of a storage while it is open. */
+    /** The components of an open storage. */
     public record Parts(TransactionLog log, SnapshotStore snapshots, ValueStore values) {}
 
-    /** Touches nothing yet. */
+    /** Creates the storage without accessing the disk. */
     protected StorageOnDisk(StorageDirectories directories) {
         this.directories = directories;
     }
 
     /**
-     * Opens what is in the directories. What has to be closed with it is given to {@link StorageDirectories#closing}, also when this fails
-     * later on.
+     * Opens the files in the directories. Register each resource with {@link StorageDirectories#closing}, so that it is
+     * closed even if a later step fails.
      *
-     * @param locked just now
-     * @param repairs gets a line for each thing that is repaired
-     * @throws io.zookit.spi.storage.StorageException as {@link Storage#open} says
+     * @param locked the directories, which have just been locked
+     * @param repairs receives one line for each repair
+     * @throws io.zookit.spi.storage.StorageException as specified by {@link Storage#open}
      */
     protected abstract Parts openFiles(StorageDirectories locked, List<String> repairs);
 
     /**
-     * Finds what a purge may delete, without a lock; {@code null} when the files do not allow that.
+     * Lists the files for a purge without locking the directories. Returns {@code null} if the file format does not
+     * support this.
      *
-     * @param data the directory of snapshots and values
-     * @param log the directory of the log
-     * @throws io.zookit.spi.storage.StorageException when a directory cannot be read
+     * @param data the directory for snapshots and values
+     * @param log the log directory
+     * @throws io.zookit.spi.storage.StorageException if a directory cannot be read
      */
     protected @Nullable PurgedFiles findFiles(Path data, Path log) {
         return null;
@@ -67,7 +68,7 @@ public abstract class StorageOnDisk implements Storage {
         parts = openFiles(directories, repairs);
     }
 
-    /** Whether there are files of a log; false too for a storage that does not tell. */
+    /** Returns whether log files exist. Also returns false if the storage does not list its files. */
     private boolean hasLog() {
         PurgedFiles files = findFiles(directories.data(), directories.log());
         return files != null && !files.log().isEmpty();

@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each value in a file of its own: a line of text with name, length and CRC32C, then the bytes. Written under another name, forced,
- * renamed, and the directory forced.
+ * Stores each value in its own file: a header line with the name, the length and a CRC32C checksum, followed by the
+ * bytes. A write creates a temporary file, forces it, renames it and then forces the directory.
  */
 public final class ValueFiles implements ValueStore {
     private static final String PREFIX = "value.";
@@ -32,8 +32,9 @@ public final class ValueFiles implements ValueStore {
     private final Set<String> plain;
 
     /**
-     * @param directory where the files are
-     * @param plain the names of values that are written without that line, under their names alone; nothing tells when they are damaged
+     * @param directory the directory for the files
+     * @param plain the names of values that are stored without a header line or file name prefix; corruption of these
+     *     values is not detected
      */
     public ValueFiles(DiskCalls disk, Path directory, Set<String> plain) {
         this.disk = disk;
@@ -94,7 +95,7 @@ public final class ValueFiles implements ValueStore {
     }
 
     private Path path(String name) {
-        // No text from elsewhere ever chooses a file: letters only.
+        // Allow only letters, so that a name can never select an arbitrary file.
         if (!NAME.matcher(name).matches() || name.length() > NAME_LENGTH_MAX) {
             throw new IllegalArgumentException(
                     "a value's name has letters only, at most " + NAME_LENGTH_MAX + ": " + name);

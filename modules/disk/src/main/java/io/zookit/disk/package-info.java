@@ -1,7 +1,7 @@
 /**
- * The ground that storages with files stand on. All that a storage does to the file system goes through {@link
- * io.zookit.disk.DiskCalls}: the machine's own is {@link io.zookit.disk.RealDisk}, and the contract tests bring one that fails and loses power
- * at any call.
+ * Building blocks for file-based storage plugins. All file operations go through {@link io.zookit.disk.DiskCalls}.
+ * {@link io.zookit.disk.RealDisk} implements it on the real file system, and the contract tests supply an
+ * implementation that can fail or lose power at any call.
  */
 @NullMarked
 package io.zookit.disk;
