@@ -1,5 +1,5 @@
-/** The way of a request. */
-// The server is compiled after this module, so that the compiler does not know it yet.
+/** The request pipeline: the stages that a client request passes through, from its connection to its response. */
+// The targets of the qualified exports are compiled after this module, so the compiler cannot resolve them.
 @SuppressWarnings("module")
 module io.zookit.pipeline {
     requires transitive io.zookit.spi;
@@ -14,7 +14,7 @@ module io.zookit.pipeline {
     requires static org.jspecify;
 
     exports io.zookit.pipeline;
-    // What the server fills in from its configuration, and what it asks of a running pipeline.
+    // The types that the server builds from its configuration or uses to query a running pipeline.
     exports io.zookit.pipeline.limits to
             io.zookit.server,
             io.zookit.simulator;

@@ -1,10 +1,10 @@
 package io.zookit.pipeline;
 
-/** The consensus has ended for good. The message says why. */
+/** Signals that the consensus has stopped permanently. The message gives the reason. */
 final class ConsensusStoppedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** A stack trace would say where the thread was when it heard of it, which helps no reader: there is none. */
+    /** Omits the stack trace, which would show only where the stop was reported and not its cause. */
     ConsensusStoppedException(String reason) {
         super(reason, null, false, false);
     }

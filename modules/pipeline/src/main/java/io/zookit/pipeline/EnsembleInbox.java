@@ -23,8 +23,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The pipeline as the consensus of an ensemble sees it: hands transactions to the log, and everything else to the owner of the
- * state. All but {@link #close} is called by the consensus, on one thread at a time: the one that has its turn.
+ * Adapts the pipeline to the consensus of an ensemble. Passes transactions to the log ring and all other events to the
+ * state thread. The consensus calls every method except {@link #close}, from one thread at a time.
  */
 final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
     private final Storage storage;
@@ -46,15 +46,20 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
 
     /** Set by {@link #sessionFencingEnabled} for the next role. */
     private OptionalLong previousEpoch = OptionalLong.empty();
-    /** The newest zxid given to the log. It may be too high after the log was cut; that does no harm, as what follows has a newer epoch. */
+    /**
+     * The newest zxid sent to the log. It may be too high after the log is truncated, which is harmless because later
+     * transactions have a newer epoch.
+     */
     private long loggedZxid;
 
     private volatile boolean closed;
 
     /**
+     * Creates the adapter.
+     *
      * @param lastZxid the newest zxid in the recovered log
-     * @param workers let the owner go on
-     * @param fatal is told when the consensus has ended for good
+     * @param workers used to pause while waiting for the state thread
+     * @param fatal is notified when the consensus stops permanently
      */
     EnsembleInbox(
             Storage storage,
@@ -90,8 +95,9 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
     }
 
     /**
-     * Waits for the owner when a role ends: whatever it still asks of the consensus in the name of the old role is then in line
-     * before anything that could lead to a new one. The owner itself may be here, at the end of its round.
+     * Passes a role change to the state thread. When a role ends, waits until the state thread has ended it too. Every
+     * call that the state thread made to the consensus in the old role is then queued before any event that could start
+     * a new role. The caller may be the state thread itself, at the end of its cycle.
      */
     @Override
     public void roleChanged(Role changed, long epoch) {
@@ -197,7 +203,7 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
         leave(() -> stages.sessions().leases().renewed(refused));
     }
 
-    /** Has the owner do something that depends on everything that is committed now. */
+    /** Queues a task that the state thread runs after it has applied everything committed so far. */
     private void putWhenApplied(Runnable piece) {
         long committed = commit.committedZxid();
         leave(() -> {
@@ -206,7 +212,7 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
         });
     }
 
-    /** Has the owner do something soon. */
+    /** Queues a task for the state thread and announces it. */
     private void leave(Runnable piece) {
         inbox.leave(piece);
         visits.announce(1);
@@ -238,7 +244,7 @@ final class EnsembleInbox implements EnsembleReplica, AutoCloseable {
         fatal.stop("the consensus", new ConsensusStoppedException(reason));
     }
 
-    /** No thread waits for the owner any more: it takes no further turn. */
+    /** Releases any thread that is waiting for the state thread, which runs no more cycles. */
     @Override
     public void close() {
         closed = true;

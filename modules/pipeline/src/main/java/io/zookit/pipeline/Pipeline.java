@@ -44,8 +44,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pipeline of a server: recovers the state, builds the stages and the rings between them, and runs them. Standalone, leader and
- * follower are the same pipeline with another consensus behind it.
+ * The request pipeline of a server. Recovers the state, builds the stages and the ring buffers between them, and runs
+ * them. A standalone server, a leader and a follower all use this pipeline and differ in the consensus behind it.
  */
 public final class Pipeline implements AutoCloseable {
     private final PipelineParts parts;
@@ -66,9 +66,9 @@ public final class Pipeline implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Recovers the state and builds the stages. The storage is open; nothing runs yet.
+     * Recovers the state and builds the stages without starting them. The storage must be open.
      *
-     * @throws io.zookit.spi.storage.StorageException when the state cannot be brought back
+     * @throws io.zookit.spi.storage.StorageException if the state cannot be recovered
      */
     public Pipeline(PipelineParts parts, PipelineOptions options) {
         this.parts = parts;
@@ -90,14 +90,13 @@ public final class Pipeline implements AutoCloseable {
 
         RequestRing requests = new RequestRing(options.requestRingSize());
         LogWait logWait = new LogWait();
-        // One producer at a time, the owner of the state, but not always the same thread: the ring must not tie itself
-        // to one.
+        // There is one producer at a time, but not always the same thread, so a single-producer ring cannot be used.
         RingBuffer<LogEvent> log = RingBuffer.createMultiProducer(LogEvent::new, options.logRingSize(), logWait);
         OwnerInbox inbox = new OwnerInbox(turns::request);
         EnsembleConsensus ensemble =
                 parts.consensus() instanceof EnsembleConsensus several ? several : NoEnsemble.INSTANCE;
         this.role = new ServerRole(ensemble == NoEnsemble.INSTANCE);
-        // An ensemble keeps records for its learners, so that each has to have an array of its own.
+        // An ensemble retains records for its learners, so each record needs its own array.
         RecordRing records = new RecordRing(role.isAlone() ? RecordRing.BYTES : 0);
         this.logQueue = new LogQueue(log, logWait, records, parts.workers()::pause);
 
@@ -153,34 +152,34 @@ public final class Pipeline implements AutoCloseable {
         this.logReader = parts.workers().read("log", log, stages.storage().log(), new StopOnException());
     }
 
-    /** One line for the start: what was recovered, and how long it took. */
+    /** Returns a one-line summary of the recovered state and the recovery time, for the startup log. */
     public String recoveryText() {
         return recoveryText;
     }
 
-    /** What people and monitoring systems may ask of a pipeline that has started. */
+    /** Returns the interface through which operators and monitoring systems query the started pipeline. */
     public Inspection inspection() {
         return inspection;
     }
 
-    /** What the threads that serve clients are at, without those of its workers. Any thread. */
+    /** Returns the running tasks of the threads that serve clients, excluding workers. Thread-safe. */
     public List<Piece> now() {
         List<Piece> pieces = new ArrayList<>(stages.accept().asking());
         turns.now().ifPresent(pieces::add);
         return pieces;
     }
 
-    /** What the server holds, for one who runs the pipeline step by step. */
+    /** Returns a view of the server's state, for a simulation that runs the pipeline step by step. */
     public StateView view() {
         return view;
     }
 
-    /** All data of a pipeline that has started. */
+    /** Returns administrative access to all data of the started pipeline. */
     public StateAccess state() {
         return administration;
     }
 
-    /** What this server is to its clients at the moment. Any thread. */
+    /** Returns the server's current role, as clients see it. Thread-safe. */
     public Role role() {
         return role.now();
     }
@@ -188,8 +187,8 @@ public final class Pipeline implements AutoCloseable {
     /**
      * Starts the threads and the consensus, then accepts clients.
      *
-     * @param addresses where clients connect to
-     * @throws io.zookit.spi.transport.TransportException when one of them cannot be bound
+     * @param addresses the addresses on which to listen for clients
+     * @throws io.zookit.spi.transport.TransportException if an address cannot be bound
      */
     public void start(ClientAddresses addresses) {
         logReader.start();
@@ -199,14 +198,14 @@ public final class Pipeline implements AutoCloseable {
         turns.request();
     }
 
-    /** Where clients connect by TLS, on a port for that alone. Any thread. */
+    /** Returns the bound TLS-only client address, if any. Thread-safe. */
     public Optional<InetSocketAddress> secureClientAddress() {
         return clients.secure();
     }
 
     /**
-     * Where clients connect, with the port that was really bound; a reconfiguration may change it while the server runs. Where that is
-     * possible by TLS alone, the address for that. Unresolved before the start. Any thread.
+     * Returns the client address with the port that is actually bound. A reconfiguration may change it at runtime.
+     * Returns the TLS address if the server accepts only TLS, and an unresolved address before startup. Thread-safe.
      */
     public InetSocketAddress clientAddress() {
         return clients.bound();
@@ -230,7 +229,7 @@ public final class Pipeline implements AutoCloseable {
         parts.fatal().stop(where, cause);
     }
 
-    /** Nothing waits for the owner any more: it takes no further turn. */
+    /** Releases a consensus thread that is waiting for the state thread, which runs no more cycles. */
     private void releaseConsensus() {
         if (replica instanceof EnsembleInbox ensemble) {
             ensemble.close();
@@ -238,13 +237,14 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * The first step of an orderly stop. The other members find the next leader while this server still closes its connections. Idempotent.
+     * Stops the consensus, as the first step of a graceful shutdown. The other members can then elect a leader while
+     * this server closes its connections. Idempotent.
      */
     public void leaveEnsemble() {
         parts.consensus().close();
     }
 
-    /** Stops everything; what was not acknowledged may be lost. The transport is closed already. Idempotent. */
+    /** Stops the pipeline. Unacknowledged writes may be lost. The transport must already be closed. Idempotent. */
     @Override
     public void close() {
         closed = true;
@@ -259,7 +259,7 @@ public final class Pipeline implements AutoCloseable {
         stages.storage().snapshots().close();
     }
 
-    /** A failure on the log thread: the disk, or a bug. Nothing after it is acknowledged. */
+    /** Stops the server after a disk error or a bug on the log thread, so that nothing later is acknowledged. */
     private final class StopOnException implements ExceptionHandler<LogEvent> {
         @Override
         public void handleEventException(Throwable cause, long sequence, LogEvent event) {

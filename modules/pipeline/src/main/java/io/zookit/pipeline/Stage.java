@@ -10,24 +10,34 @@ import io.zookit.pipeline.replica.PrepareStage;
 import io.zookit.pipeline.request.CommitStage;
 import io.zookit.pipeline.request.ProposeStage;
 
-/** The stages of a request, in order. Each is one class named after it, in one of the packages below this one. */
+/** The stages of request processing, in order. Each is implemented by one class in a subpackage. */
 public enum Stage {
-    /** A connection comes in, within the limits. {@link AcceptStage}, transport thread. */
+    /** Accepts a connection within the limits. Implemented by {@link AcceptStage} on a transport thread. */
     ACCEPT,
-    /** Bytes become frames, frames become requests. {@link DecodeStage}, transport thread. */
+    /** Decodes bytes into requests. Implemented by {@link DecodeStage} on a transport thread. */
     DECODE,
-    /** A client proves who it is. {@link AuthenticateStage}, auth thread. */
+    /** Verifies a client's credentials. Implemented by {@link AuthenticateStage} on a thread of the scheme. */
     AUTHENTICATE,
-    /** A read is answered; a write is checked against the state after everything proposed. {@link PrepareStage}, owner. */
+    /**
+     * Executes a read, or validates a write against the state that includes all proposed transactions. Implemented by
+     * {@link PrepareStage} on the state thread.
+     */
     PREPARE,
-    /** A write gets its zxid and goes to the consensus. {@link ProposeStage}, owner. */
+    /**
+     * Assigns a zxid and passes the write to the consensus. Implemented by {@link ProposeStage} on the state thread.
+     */
     PROPOSE,
-    /** Transactions become durable, one sync for a batch. {@link LogStage}, log thread. */
+    /** Makes transactions durable, with one sync per batch. Implemented by {@link LogStage} on the log thread. */
     LOG,
-    /** The consensus says what counts. {@link CommitStage}, any thread. */
+    /** Records the zxid that the consensus has committed. Implemented by {@link CommitStage} on any thread. */
     COMMIT,
-    /** Transactions change the state, in zxid order; watches fire. {@link ApplyStage}, owner. */
+    /**
+     * Applies transactions in zxid order and triggers watches. Implemented by {@link ApplyStage} on the state thread.
+     */
     APPLY,
-    /** Replies and events leave, one flush per connection. {@link ReplyStage}, owner. */
+    /**
+     * Sends responses and watch events, with one flush per connection. Implemented by {@link ReplyStage} on the state
+     * thread.
+     */
     REPLY
 }

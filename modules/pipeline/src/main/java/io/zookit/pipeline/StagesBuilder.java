@@ -76,8 +76,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Builds the stages of a pipeline, and the steps between them. Each gets the few things it uses, and is built after the stages and steps that
- * it calls.
+ * Builds and wires the stages of a pipeline and their helper components. Each component receives only what it uses, and
+ * is built after the components that it calls.
  */
 public final class StagesBuilder {
     private final PipelineParts parts;
@@ -101,8 +101,10 @@ public final class StagesBuilder {
     private final WordStep words;
 
     /**
-     * @param consensus of the ensemble, if there are other servers
-     * @param recovered how far the state has come, and by how much log
+     * Creates the builder and the components that several stages share.
+     *
+     * @param consensus the consensus of the ensemble, or a placeholder for a standalone server
+     * @param recovered the result of the recovery
      */
     public StagesBuilder(
             PipelineParts parts,
@@ -143,9 +145,11 @@ public final class StagesBuilder {
     }
 
     /**
-     * @param ring the way from the transport to the owner of the state
-     * @param records where records lie that the log thread has not taken yet
-     * @param recovery builds the state anew
+     * Builds the stages.
+     *
+     * @param ring the request ring, from the transport threads to the state thread
+     * @param records buffers the records that the log thread has not yet appended
+     * @param recovery reloads the state from the storage
      */
     public Stages build(RingBuffer<RequestEvent> ring, RecordRing records, Supplier<Recovery.Recovered> recovery) {
         ArrivalStages arrival = arrival(ring);

@@ -8,8 +8,8 @@ import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
 
 /**
- * The pipeline as the consensus of a server without others sees it. What is proposed in a turn is put into the log ring within it,
- * and published together when the turn ends.
+ * Adapts the pipeline to the consensus of a standalone server. The transactions proposed during a cycle are staged and
+ * then published to the log ring together at the end of the cycle.
  */
 final class StandaloneReplica implements Replica {
     private final OwnerInbox inbox;

@@ -6,7 +6,7 @@ import io.zookit.tree.DataTree;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a server holds. Only for one who runs its pipeline step by step, between two steps. */
+/** A view of a server's state for simulations. Use it only between two steps of the pipeline. */
 public final class StateView {
     private final ReplicaState state;
     private final Stages stages;
@@ -16,36 +16,36 @@ public final class StateView {
         this.stages = stages;
     }
 
-    /** The committed tree; another one after the state was built anew. */
+    /** Returns the committed tree. A state reload replaces the instance. */
     public DataTree tree() {
         return state.tree();
     }
 
-    /** The sessions that all members know. */
+    /** Returns the ids of the global sessions. */
     public Set<Long> sessions() {
         Set<Long> ids = new TreeSet<>();
         state.sessions().forEach(session -> ids.add(session.id()));
         return ids;
     }
 
-    /** How many sessions have a client that is connected here. */
+    /** Returns the number of global sessions that are connected to this server. */
     public int clients() {
         int[] count = {0};
         state.sessions().forEach(session -> count[0] += session.connection() == null ? 0 : 1);
         return count[0];
     }
 
-    /** How many clients wait for the leader's word. */
+    /** Returns the number of clients that are waiting for a response from the leader. */
     public int waiting() {
         return stages.ensemble().learner().waiting() + stages.sessions().moves().waiting();
     }
 
-    /** Since when it has its role, or looks for a leader, in milliseconds of the monotonic clock. */
+    /** Returns when the current role or election began, in milliseconds of the monotonic clock. */
     public long roleSinceMillis() {
         return stages.role().changes().sinceMillis();
     }
 
-    /** Watches of clients. */
+    /** Returns the number of registered watches. */
     public long watches() {
         return state.watches().watchCount();
     }

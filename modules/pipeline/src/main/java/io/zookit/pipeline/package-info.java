@@ -1,25 +1,28 @@
 /**
- * The way of a request, as stages on LMAX Disruptor rings. {@link io.zookit.pipeline.Stage} names the stages in order, and each has
- * a file of its own; {@link io.zookit.pipeline.Pipeline} puts them together.
+ * The request pipeline, built from stages that LMAX Disruptor ring buffers connect. {@link io.zookit.pipeline.Stage}
+ * lists the stages in order, and {@link io.zookit.pipeline.Pipeline} assembles and runs them.
  *
  * <pre>
- *   client ─► transport thread      AcceptStage · DecodeStage (AuthenticateStage, when credentials come)
+ *   client ─► transport thread      AcceptStage · DecodeStage (AuthenticateStage for credentials)
  *                │  request ring (many producers, one consumer)
  *                ▼
- *             owner of the state    PrepareStage · ProposeStage      one thread at a time: see Turns
- *                │ read: answered at once, unless its session has a write in flight
- *                ▼ write: a transaction with its zxid
- *             consensus ─► log ring ─► log thread    LogStage: append the batch, ONE sync
- *                │  durable; CommitStage keeps the committed zxid
+ *             state thread          PrepareStage · ProposeStage
+ *                │  read: immediate response, unless the session has a write in flight
+ *                ▼  write: becomes a transaction with a zxid
+ *             consensus ─► log ring ─► log thread    LogStage: appends a batch, syncs once
+ *                │  durable; CommitStage holds the committed zxid
  *                ▼
- *             owner of the state    ApplyStage · ReplyStage          events before replies, one flush per connection and turn
+ *             state thread          ApplyStage · ReplyStage (events before responses, one flush per cycle)
  *                │
  *   client ◄─ transport thread
  * </pre>
  *
- * The replicated state (tree, pending changes, watches, sessions) is touched only by the thread that has the turn, so none of it
- * has a lock. Neither a transport nor the owner ever waits on a ring: a transport that finds it full stops reading, and writes are admitted
- * by credits.
+ * <p>Only the <em>state thread</em> accesses the tree, the pending changes, the watches and the sessions, so they need
+ * no locks. The state thread is a role that one thread holds at a time (see {@code Turns}), and each pass through its
+ * work is a <em>cycle</em>.
+ *
+ * <p>Neither a transport thread nor the state thread blocks on a ring. A transport stops reading when the request ring
+ * is full, and <em>proposal credits</em> limit the outstanding writes to the capacity of the log ring.
  */
 @NullMarked
 package io.zookit.pipeline;

@@ -29,7 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ACCEPT: takes connections in, within the limits, and tells of those that are gone. Runs on transport threads.
+ * The ACCEPT stage. Accepts connections within the connection limits, and reports closed connections to the state
+ * thread. Runs on transport threads.
  */
 public final class AcceptStage implements ConnectionHandler {
     private final DecodeStage decode;
@@ -48,7 +49,7 @@ public final class AcceptStage implements ConnectionHandler {
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final Queue<ClientConnection> accepted = new ConcurrentLinkedQueue<>();
     private final Queue<ClientConnection> gone = new ConcurrentLinkedQueue<>();
-    /** Of the connection before: clients often come several from a host, and then share what they are. */
+    /** The identities of the previous connection. Connections from the same host often share this list. */
     private volatile List<Id> lastIdentities = List.of();
 
     public AcceptStage(
@@ -71,27 +72,27 @@ public final class AcceptStage implements ConnectionHandler {
         this.limits = limits;
     }
 
-    /** Connections taken in and not seen by the owner of the state yet. */
+    /** Returns the queue of accepted connections that the state thread has not yet processed. */
     public Queue<ClientConnection> accepted() {
         return accepted;
     }
 
-    /** Connections that are gone and not seen as such by the owner of the state yet. */
+    /** Returns the queue of closed connections that the state thread has not yet processed. */
     public Queue<ClientConnection> gone() {
         return gone;
     }
 
-    /** All connections; may be walked while some come and go. */
+    /** Returns all connections. The set can be iterated while connections open and close. */
     public Set<ClientConnection> connections() {
         return connections;
     }
 
-    /** Connections whose identities a plugin is being asked for. */
+    /** Returns the running plugin calls that determine the initial identities of connections, for stall detection. */
     public List<Piece> asking() {
         return asked.now();
     }
 
-    /** Connections right now, without those that the server has ended. */
+    /** Returns the number of open connections, excluding those that the server has closed. */
     public int count() {
         return total.get();
     }
@@ -120,7 +121,7 @@ public final class AcceptStage implements ConnectionHandler {
                 clock.monotonicMillis());
         connections.add(client);
         accepted.add(client);
-        // A client that never says anything brings no turn, and the time it has is watched by the owner of the state.
+        // The state thread enforces the handshake timeout, and a client that sends nothing would trigger no cycle.
         turns.request();
         return new Receiver(client, placed, address);
     }
@@ -130,7 +131,7 @@ public final class AcceptStage implements ConnectionHandler {
         turns.take();
     }
 
-    /** Counts a connection in; the limit that forbids it, {@code null} for none. */
+    /** Counts a new connection. Returns the limit that rejects it, or {@code null} if it is admitted. */
     private @Nullable Limit admit(InetAddress address) {
         if (!places.enter(address)) {
             return Limit.CONNECTIONS_PER_ADDRESS;
@@ -163,7 +164,7 @@ public final class AcceptStage implements ConnectionHandler {
         return made;
     }
 
-    /** The transport's end of a connection that was taken in. */
+    /** Receives the transport's callbacks for an accepted connection. */
     private final class Receiver implements ByteReceiver {
         private final ClientConnection client;
         private final PlacedConnection placed;
@@ -208,7 +209,7 @@ public final class AcceptStage implements ConnectionHandler {
         }
     }
 
-    /** The transport's end of a connection that was not taken in. */
+    /** Ignores the transport's callbacks for a rejected connection. */
     private enum Refused implements ByteReceiver {
         INSTANCE;
 

@@ -3,13 +3,13 @@ package io.zookit.pipeline.arrival;
 import io.zookit.pipeline.limits.BytesInFlight;
 
 /**
- * How requests come in.
+ * The components that receive connections and requests.
  *
- * @param accept takes connections in
- * @param decode makes requests of bytes
- * @param authenticate has credentials looked at
- * @param handshakes closes connections that stay without a session
- * @param inFlight what large requests take until they are answered
+ * @param accept accepts connections
+ * @param decode decodes bytes into requests
+ * @param authenticate verifies credentials
+ * @param handshakes closes connections that do not establish a session in time
+ * @param inFlight limits the memory of large requests that have no response yet
  */
 public record ArrivalStages(
         AcceptStage accept,

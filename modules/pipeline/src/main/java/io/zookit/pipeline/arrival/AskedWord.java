@@ -3,5 +3,5 @@ package io.zookit.pipeline.arrival;
 import io.zookit.monitoring.words.Word;
 import io.zookit.pipeline.connection.ClientConnection;
 
-/** A four-letter word and the connection that wants the answer. It is all that the connection ever brings. */
+/** A pending four-letter command and the connection that sent it. Nothing else is read from that connection. */
 public record AskedWord(ClientConnection connection, Word word) {}

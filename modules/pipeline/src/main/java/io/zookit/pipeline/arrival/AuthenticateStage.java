@@ -33,15 +33,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * AUTHENTICATE: has a scheme look at a client's credentials, on threads of that scheme ({@link AuthLane}), because it may ask other
- * systems; the outcome comes back over the request ring. Deny is the default: whatever goes wrong, the client has proved nothing.
+ * The AUTHENTICATE stage. Passes a client's credentials to a scheme and publishes the result to the request ring. The
+ * scheme runs on its own threads ({@link AuthLane}) because it may call external systems. Any failure denies the
+ * client.
  *
- * <p>A client is not read while its credentials are looked at, so it has one attempt at a time, and the steps of an exchange follow each
- * other.
+ * <p>A connection is not read while its credentials are being verified. A client therefore has at most one attempt at a
+ * time, and the steps of an exchange run in order.
  */
 public final class AuthenticateStage implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticateStage.class);
-    /** The scheme that gets what clients send in sasl requests, which name none. */
+    /** The scheme that handles SASL requests, which do not name a scheme. */
     public static final String SASL = "sasl";
 
     private static final String UNKNOWN = "unknown scheme";
@@ -56,9 +57,9 @@ public final class AuthenticateStage implements AutoCloseable {
     private final int timeoutMillis;
     private final AuthLog log;
     private final Map<String, AuthLane> lanes = new HashMap<>();
-    /** Denies those who name a scheme that is not there. */
+    /** The pool that denies clients that name an unknown scheme. */
     private final AuthLane unknown;
-    /** Those that wait for a verdict, the oldest first: at most one for each connection. */
+    /** The pending attempts, oldest first. Each connection has at most one. */
     private final ConcurrentSkipListMap<Long, Attempt> attempts = new ConcurrentSkipListMap<>();
 
     private final AtomicLong begun = new AtomicLong();
@@ -66,8 +67,10 @@ public final class AuthenticateStage implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param schemes the schemes to ask, by name; they deny where a plugin fails ({@link GuardedScheme})
-     * @param timeoutMillis how long a scheme may take; then the client is denied
+     * Creates the stage.
+     *
+     * @param schemes the schemes by name, each wrapped in a {@link GuardedScheme}
+     * @param timeoutMillis the time limit for a scheme, after which the client is denied
      */
     public AuthenticateStage(
             RingBuffer<RequestEvent> ring,
@@ -88,27 +91,27 @@ public final class AuthenticateStage implements AutoCloseable {
         this.unknown = new AuthLane("unknown", threads);
     }
 
-    /** How often a client was denied since the start. */
+    /** Returns the number of denials since startup. */
     public long denials() {
         return denials.get();
     }
 
     /**
-     * Credentials that a client sent.
+     * Credentials received from a client.
      *
-     * @param scheme the scheme to ask
-     * @param credentials in the scheme's own format; empty when there were none
-     * @param asked whether a request of SASL has brought them, not an auth packet
+     * @param scheme the name of the scheme
+     * @param credentials the credentials in the scheme's format; empty if there were none
+     * @param asked true if they came in a SASL request, false if in an auth packet
      */
     record Packet(int xid, String scheme, byte[] credentials, boolean asked) {
-        /** Reads an auth packet. */
+        /** Decodes an auth packet. */
         static Packet read(int xid, JuteReader body) {
             body.readInt();
             String scheme = body.readString();
             return of(xid, scheme == null ? "" : scheme, body, false);
         }
 
-        /** Reads a sasl request, which names no scheme. */
+        /** Decodes a SASL request, which does not name a scheme. */
         static Packet readSasl(int xid, JuteReader body) {
             return of(xid, SASL, body, true);
         }
@@ -124,7 +127,7 @@ public final class AuthenticateStage implements AutoCloseable {
         }
     }
 
-    /** A client waiting for a verdict. It is given once: by the scheme, or when the time is up. */
+    /** A pending authentication attempt. It is decided exactly once, by the scheme or by the timeout. */
     private final class Attempt {
         private final long number = begun.incrementAndGet();
         private final long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
@@ -134,7 +137,7 @@ public final class AuthenticateStage implements AutoCloseable {
         private final AuthLane lane;
         private final FutureTask<Void> work = new FutureTask<>(this::work, null);
         private boolean elsewhere;
-        /** Whether a thread of the scheme has looked at it. */
+        /** Whether a thread of the scheme has started this attempt. */
         private volatile boolean looked;
 
         Attempt(ClientConnection connection, Packet packet) {
@@ -143,7 +146,7 @@ public final class AuthenticateStage implements AutoCloseable {
             this.lane = lanes.getOrDefault(packet.scheme(), unknown);
         }
 
-        /** Whether it is the caller that decides. No client waits any more then. */
+        /** Removes the attempt from the pending ones, and returns whether the caller is the first to decide it. */
         boolean decide() {
             attempts.remove(number);
             return decided.compareAndSet(false, true);
@@ -160,7 +163,7 @@ public final class AuthenticateStage implements AutoCloseable {
             try {
                 verdict = ask();
             } catch (Throwable failure) {
-                // An Error as well: the client would wait for nothing, and the thread would be lost.
+                // Also catch Error. Otherwise the client would get no result and the thread would be lost.
                 verdict = AuthVerdict.denied("it failed: " + AuthLog.text(failure));
             }
             if (decide()) {
@@ -205,7 +208,7 @@ public final class AuthenticateStage implements AutoCloseable {
                     step instanceof AuthStep.Denied denied ? denied.reason() : "it failed: step gave no answer");
         }
 
-        /** Asked by the owner of the state, which nothing that a plugin throws may reach. */
+        /** Guards the plugin's validity check, because it runs on the state thread, which must not see exceptions. */
         private BooleanSupplier guarded(BooleanSupplier lasts) {
             Objects.requireNonNull(lasts, "lasts");
             return () -> {
@@ -228,12 +231,12 @@ public final class AuthenticateStage implements AutoCloseable {
         }
     }
 
-    /** Whether there is a scheme for what clients send in sasl requests. */
+    /** Returns whether a scheme for SASL requests is configured. */
     boolean takesSasl() {
         return schemes.containsKey(SASL);
     }
 
-    /** Begins to look at credentials. Any thread. */
+    /** Starts verifying credentials. Thread-safe. */
     void begin(ClientConnection connection, Packet packet) {
         Attempt attempt = new Attempt(connection, packet);
         if (!attempt.begin() && attempt.decide()) {
@@ -242,9 +245,9 @@ public final class AuthenticateStage implements AutoCloseable {
         }
     }
 
-    /** Brings the outcome to the owner of the state. Waits for room on the ring, which this thread may. */
+    /** Publishes the result to the request ring. Waits for a free slot, which is safe on a scheme's thread. */
     private void publish(ClientConnection connection, Packet packet, AuthVerdict verdict) {
-        // Not by waiting inside the ring: no thread makes room there any more once the pipeline is closed.
+        // Poll instead of blocking in the Disruptor, because no slot is freed after the pipeline has closed.
         while (!closed) {
             try {
                 long sequence = ring.tryNext();
@@ -259,8 +262,9 @@ public final class AuthenticateStage implements AutoCloseable {
     }
 
     /**
-     * Denies the clients whose scheme takes too long, and interrupts it. Those at whose credentials no thread has looked lose their connection
-     * alone: client libraries come back with the session, which a denial would end. Runs on the owner of the state.
+     * Denies and interrupts the attempts that have timed out. If no thread has started an attempt, the connection is
+     * closed without a denial: client libraries then reconnect and keep their session, which a denial would end. Call
+     * only on the state thread.
      */
     public void denyLate(long nowMillis, ReplyStage replies) {
         Map.Entry<Long, Attempt> oldest;
@@ -282,19 +286,19 @@ public final class AuthenticateStage implements AutoCloseable {
         }
     }
 
-    /** When the next verdict is overdue; {@link Long#MAX_VALUE} when no client waits. */
+    /** Returns when the oldest attempt times out, or {@link Long#MAX_VALUE} if none is pending. */
     public long nextDeadlineMillis() {
         Map.Entry<Long, Attempt> oldest = attempts.firstEntry();
         return oldest == null ? Long.MAX_VALUE : oldest.getValue().deadlineMillis;
     }
 
-    /** What a client sent, safe to log. */
+    /** Truncates and sanitizes client input for logging. */
     private static String printable(String text) {
         String shown = text.length() > 40 ? text.substring(0, 40) : text;
         return shown.replaceAll("[^\\x20-\\x7e]", "?");
     }
 
-    /** Interrupts the schemes and waits a moment for them, because they are closed next. */
+    /** Interrupts the schemes' threads and waits briefly for them to end, because the plugins are closed next. */
     @Override
     public void close() {
         closed = true;

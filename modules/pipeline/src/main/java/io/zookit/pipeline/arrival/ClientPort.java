@@ -12,14 +12,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where clients connect. A reconfiguration may say other than the start did, also before the start has come so far. Binding and looking
- * up a name take their time, and so have a worker while there is something to do.
+ * Manages the addresses on which the server listens for clients. A reconfiguration can change the address at any time,
+ * even before the server listens. Binding and name resolution can block, so a temporary worker performs the change.
  */
 public final class ClientPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
-    /** Between two tries to listen where the members say: another process may have that port, or another machine that host, for a moment. */
+    /**
+     * The delay before retrying a failed bind. Another process may hold the port, or another machine the address, for a
+     * short time.
+     */
     private static final long RETRY_MILLIS = 5_000;
-    /** For the same port at another host the pause grows up to this: a transport may let go of the port while it tries. */
+    /** The maximum backoff when only the host changes, since the transport may release the port during each attempt. */
     private static final long SAME_PORT_RETRY_MILLIS_MAX = 60_000;
 
     private final Transport transport;
@@ -30,14 +33,14 @@ public final class ClientPort implements AutoCloseable {
     // Guarded by this.
     private @Nullable String wanted;
     private Workers.@Nullable Worker mover;
-    /** Set with the start, before a thread begins that reads it. */
+    /** Set by {@link #start}, before any thread that reads it is started. */
     private @Nullable Opening opening;
 
     private boolean listens;
     private boolean closed;
 
-    // Of the mover.
-    /** Where it could not listen, as the log says; empty when there is no such place. */
+    // The following fields are used only by the worker that changes the address.
+    /** The address whose bind failure was logged last, or empty if there is none. */
     private String refused = "";
 
     private long retryMillis = RETRY_MILLIS;
@@ -47,27 +50,30 @@ public final class ClientPort implements AutoCloseable {
         this.workers = workers;
     }
 
-    /** Opens the port without TLS, for a reconfiguration that names one where the configuration has none. */
+    /** Opens the plaintext port, which a reconfiguration may add if none was configured. */
     @FunctionalInterface
     private interface Opening {
         InetSocketAddress at(InetSocketAddress address);
     }
 
-    /** The address really bound, that for TLS where there is no other; an unresolved one before the start. Any thread. */
+    /**
+     * Returns the bound plaintext address, or the TLS address if there is no plaintext one. Returns an unresolved
+     * address before startup. Thread-safe.
+     */
     public InetSocketAddress bound() {
         InetSocketAddress plain = bound;
         return plain.isUnresolved() ? secure.orElse(plain) : plain;
     }
 
-    /** The address for clients by TLS that was really bound. Any thread. */
+    /** Returns the bound TLS-only address, if any. Thread-safe. */
     public Optional<InetSocketAddress> secure() {
         return secure;
     }
 
     /**
-     * Begins to listen, where {@link #moveTo} has said meanwhile or else where it was configured.
+     * Starts listening. An address passed earlier to {@link #moveTo} replaces the configured plaintext address.
      *
-     * @throws TransportException when that cannot be bound
+     * @throws TransportException if an address cannot be bound
      */
     public void start(ClientAddresses configured, ConnectionHandler handler) {
         String other;
@@ -89,9 +95,9 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
-     * Listens elsewhere, soon. Any thread; does not wait.
+     * Changes the listening address asynchronously. Thread-safe.
      *
-     * @param address {@code host:port}
+     * @param address the new address as {@code host:port}
      */
     public synchronized void moveTo(String address) {
         wanted = address;
@@ -112,7 +118,7 @@ public final class ClientPort implements AutoCloseable {
         try {
             mover = workers.begin("client-port", this::move);
         } catch (OutOfMemoryError noThread) {
-            // The consensus has said it, and goes on.
+            // The caller is the consensus, which must keep running.
             LOG.error(
                     "clients cannot connect to {} yet: the system has no thread left. This is tried again when the members change, and at"
                             + " the next start",
@@ -129,7 +135,7 @@ public final class ClientPort implements AutoCloseable {
         return moveNow(address) ? 0 : later(address);
     }
 
-    /** Keeps an address for another try, unless the members name a newer one by now. */
+    /** Schedules a retry for an address, unless a newer one has been requested. */
     private synchronized long later(String address) {
         if (wanted != null) {
             return 0;
@@ -147,7 +153,7 @@ public final class ClientPort implements AutoCloseable {
         return next;
     }
 
-    /** Listens elsewhere, and answers whether that is settled: done, or no use to try again. */
+    /** Tries to listen on a new address. Returns true if that succeeded or a retry would be pointless. */
     private boolean moveNow(String text) {
         InetSocketAddress address = address(text);
         if (hasPortOf(secure, address)) {
@@ -210,7 +216,7 @@ public final class ClientPort implements AutoCloseable {
                 bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(text.substring(colon + 1)));
     }
 
-    /** Waits for what is being done. The transport is closed already. */
+    /** Waits for an address change in progress to end. The transport must already be closed. */
     @Override
     public void close() {
         Workers.Worker last;

@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * DECODE: cuts frames out of what the transport delivers, turns each into a request and publishes it on the request ring. Runs on
- * the connection's transport thread, and never waits: when the ring is full or too many bytes are in flight, the connection is not
- * read until there is room again. Words have a queue of their own.
+ * The DECODE stage. Splits the received bytes into frames, decodes each frame into a request, and publishes it to the
+ * request ring. Runs on the connection's transport thread and never blocks: if the ring is full or too many bytes are
+ * in flight, reading from the connection pauses until there is capacity.
  *
- * <p>The first four bytes of a connection may be a four-letter word instead of a length (client protocol, port multiplexing).
+ * <p>As in ZooKeeper, the first four bytes of a connection can be a four-letter command instead of a frame length.
+ * These commands have a separate queue.
  */
 public final class DecodeStage {
     private static final Logger LOG = LoggerFactory.getLogger(DecodeStage.class);
@@ -69,15 +70,15 @@ public final class DecodeStage {
         this.inFlight = inFlight;
     }
 
-    /** The four-letter words there are. */
+    /** Returns the registry of four-letter commands. */
     public Words words() {
         return words;
     }
 
     /**
-     * Takes what a connection has received.
+     * Decodes the bytes that a connection has received.
      *
-     * @return whether to go on reading
+     * @return whether the transport should continue reading
      */
     boolean received(ClientConnection connection, ByteBuffer bytes) {
         connection.readAt(clock.monotonicNanos());
@@ -93,7 +94,7 @@ public final class DecodeStage {
                 return false;
             }
             if (connection.isOverfull()) {
-                // The owner of the state resumes it.
+                // The state thread resumes reading later.
                 return false;
             }
             int length = bytes.getInt(bytes.position());
@@ -126,17 +127,17 @@ public final class DecodeStage {
         return connection.phase() != Phase.CONNECTING && connection.phase() != Phase.ENDED;
     }
 
-    /** Connections that wait for room. Drained by the owner of the state, which makes the room. */
+    /** Returns the connections paused because the request ring was full. The state thread resumes them. */
     public Queue<ClientConnection> starved() {
         return starved;
     }
 
-    /** Connections that wait with a large request until others are done. */
+    /** Returns the connections paused until enough other large requests have completed. */
     public Queue<ClientConnection> large() {
         return large;
     }
 
-    /** Words to be answered, one a connection at most. They overtake requests. */
+    /** Returns the pending four-letter commands, at most one per connection. They bypass the request ring. */
     public Queue<AskedWord> askedWords() {
         return askedWords;
     }
@@ -169,9 +170,9 @@ public final class DecodeStage {
     }
 
     /**
-     * Takes one frame.
+     * Decodes one frame.
      *
-     * @return false when there was no room for it, and it has to be offered again
+     * @return false if the request ring is full and the frame must be offered again
      */
     private boolean frame(ClientConnection connection, ByteBuffer payload) {
         return connection.phase() == Phase.NEW ? connect(connection, payload) : request(connection, payload);
@@ -185,7 +186,7 @@ public final class DecodeStage {
             refuse(connection, malformed.getMessage() + " in a connect request");
             return true;
         }
-        // The next frame is read when the session is decided: the owner of the state resumes the connection.
+        // Reading pauses until the state thread has handled the connect request and resumes the connection.
         connection.phase(Phase.CONNECTING);
         if (publish(event -> event.connect(connection, request))) {
             return true;
@@ -231,7 +232,7 @@ public final class DecodeStage {
         return true;
     }
 
-    /** Credentials are looked at elsewhere; the connection is not read meanwhile. */
+    /** Passes credentials to the AUTHENTICATE stage and pauses reading until they have been verified. */
     private void authenticate(ClientConnection connection, int xid, int code, ByteBuffer payload) {
         JuteReader body = new JuteReader(payload);
         AuthenticateStage.Packet packet;

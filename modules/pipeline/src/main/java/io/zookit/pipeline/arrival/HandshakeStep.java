@@ -8,8 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes connections that neither get a session nor ask a word in time. All have the same time, so the oldest is always the first. Runs on the
- * owner of the state.
+ * Enforces the handshake timeout: closes connections that neither establish a session nor send a four-letter command in
+ * time. All connections have the same timeout, so the oldest always expires first.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class HandshakeStep {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeStep.class);
@@ -20,8 +22,10 @@ public final class HandshakeStep {
     private final Statistics statistics;
 
     /**
-     * @param accepted connections in the order in which they came
-     * @param isAnswered whether a word is being answered, which takes the time it takes
+     * Creates the timeout check.
+     *
+     * @param accepted the connections in the order in which they were accepted
+     * @param isAnswered tests whether a connection has a four-letter command in progress, which exempts it
      */
     public HandshakeStep(
             Queue<ClientConnection> accepted,
@@ -51,7 +55,7 @@ public final class HandshakeStep {
         }
     }
 
-    /** When the next one is late; {@link Long#MAX_VALUE} when no connection waits. */
+    /** Returns when the oldest connection times out, or {@link Long#MAX_VALUE} if there is none. */
     public long nextDeadlineMillis() {
         ClientConnection oldest = accepted.peek();
         return oldest == null ? Long.MAX_VALUE : oldest.acceptedMillis() + timeoutMillis;

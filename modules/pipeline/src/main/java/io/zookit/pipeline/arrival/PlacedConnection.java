@@ -5,21 +5,23 @@ import io.zookit.spi.transport.PeerFacts;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A connection that tells once when it ends, whichever side begins. */
+/** Wraps a connection so that it is released from the connection limits exactly once, whichever side closes it. */
 final class PlacedConnection implements Connection {
     private final Connection transport;
     private final Runnable whenEnded;
     private final AtomicBoolean ended = new AtomicBoolean();
 
     /**
-     * @param whenEnded is run before the first {@link #close}
+     * Wraps a connection.
+     *
+     * @param whenEnded runs on the first call of {@link #close}, unless the connection has already closed
      */
     PlacedConnection(Connection transport, Runnable whenEnded) {
         this.transport = transport;
         this.whenEnded = whenEnded;
     }
 
-    /** It is gone; says whether {@link #close} was called before. */
+    /** Records that the connection is fully closed, and returns whether {@link #close} was called before. */
     boolean gone() {
         return ended.getAndSet(true);
     }

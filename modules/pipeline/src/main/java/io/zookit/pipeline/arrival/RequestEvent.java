@@ -6,15 +6,15 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.wire.ConnectRequest;
 import org.jspecify.annotations.Nullable;
 
-/** A slot of the request ring: one thing that a connection brings before the owner of the state. */
+/** A slot of the request ring. It carries one event from a connection to the state thread. */
 public final class RequestEvent {
-    /** What a slot holds. */
+    /** The type of event in a slot. */
     public enum Kind {
-        /** The first frame of a connection. */
+        /** A connect request, which is the first frame of a connection. */
         CONNECT,
-        /** A request, also one that could not be decoded or that this server does not know. */
+        /** A request, including one that is malformed or has an unknown operation code. */
         REQUEST,
-        /** A step of an authentication came to an end. */
+        /** The result of an authentication step. */
         AUTHENTICATED
     }
 
@@ -39,8 +39,10 @@ public final class RequestEvent {
     }
 
     /**
-     * @param number of what has brought the credentials
-     * @param byRequest whether that was a request of SASL, not an auth packet
+     * Stores the result of an authentication step.
+     *
+     * @param number the xid of the packet that carried the credentials
+     * @param byRequest true if that was a SASL request, false if an auth packet
      */
     void authenticated(ClientConnection from, int number, boolean byRequest, AuthVerdict outcome) {
         connection = from;
@@ -50,7 +52,7 @@ public final class RequestEvent {
         verdict = outcome;
     }
 
-    /** Lets go of everything, so that a quiet ring keeps no request alive. */
+    /** Clears all references, so that an idle ring retains no requests. */
     public void clear() {
         connection = null;
         request = null;
@@ -74,12 +76,15 @@ public final class RequestEvent {
         return present(connectRequest);
     }
 
-    /** The number of what has brought the credentials. */
+    /** Returns the xid of the packet that carried the credentials. */
     public int xid() {
         return xid;
     }
 
-    /** Whether a request of SASL has brought the credentials: its answer has a place among others, and always a token. */
+    /**
+     * Returns whether the credentials came in a SASL request. Its response is ordered with the other responses and
+     * always contains a token.
+     */
     public boolean asked() {
         return asked;
     }

@@ -5,45 +5,47 @@ import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import java.util.function.Predicate;
 
-/** The ring between the threads that bring requests, which are many, and the owner of the state, which polls and never waits. */
+/** The ring buffer that carries requests from many producer threads to the state thread, which polls it. */
 public final class RequestRing {
     private final RingBuffer<RequestEvent> ring;
     private final EventPoller<RequestEvent> poller;
 
     /**
-     * @param size a power of two
+     * Creates the ring.
+     *
+     * @param size the number of slots, a power of two
      */
     public RequestRing(int size) {
-        // The default strategy would enter a monitor with each request.
+        // The default wait strategy would acquire a monitor for each request.
         this.ring = RingBuffer.createMultiProducer(RequestEvent::new, size, new YieldingWaitStrategy());
         this.poller = ring.newPoller();
         ring.addGatingSequences(poller.getSequence());
     }
 
-    /** Where events are published. */
+    /** Returns the ring buffer to which producers publish. */
     public RingBuffer<RequestEvent> ring() {
         return ring;
     }
 
-    /** The number of the newest event; another thread may still be filling it. */
+    /** Returns the sequence of the newest claimed slot, which another thread may still be filling. */
     long arrived() {
         return ring.getCursor();
     }
 
-    /** The number of the newest event that was given out. */
+    /** Returns the sequence of the newest consumed event. */
     long taken() {
         return poller.getSequence().get();
     }
 
-    /** How many more events there is room for. */
+    /** Returns the number of free slots. */
     public long room() {
         return ring.remainingCapacity();
     }
 
     /**
-     * Gives out the events in their order, until there is none left or the taker has enough.
+     * Passes events to a consumer in order, until none is left or the consumer returns false.
      *
-     * @param taker takes an event and says whether it wants another; the event is its own only meanwhile
+     * @param taker handles an event and returns whether to continue; it must not retain the event
      */
     public void take(Predicate<RequestEvent> taker) {
         try {

@@ -1,8 +1,10 @@
 package io.zookit.pipeline.arrival;
 
 /**
- * Knows up to what time everything that clients have sent was taken out of the ring. It falls behind while requests wait for credits, so that no
- * session is ended whose client's last sign of life is among them. Runs on the owner of the state.
+ * A watermark: the time up to which all received requests have been consumed from the request ring. It lags while
+ * requests wait for proposal credits, so that a session does not expire while its latest request is still queued.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class TakenTime {
     private final RequestRing ring;
@@ -15,7 +17,7 @@ public final class TakenTime {
         this.ring = ring;
     }
 
-    /** A round begins, and nothing was taken in it yet. */
+    /** Marks the current end of the ring at the start of a cycle, unless the previous mark has not been reached. */
     public void roundBegins(long nowMillis) {
         if (!behind) {
             mark = ring.arrived();
@@ -23,7 +25,7 @@ public final class TakenTime {
         }
     }
 
-    /** Requests were taken, as far as there were credits. */
+    /** Advances the watermark if the requests consumed in this cycle have reached the mark. */
     public void taken() {
         behind = ring.taken() < mark;
         if (!behind) {
@@ -31,12 +33,12 @@ public final class TakenTime {
         }
     }
 
-    /** Everything that came before was taken. */
+    /** Returns the time before which all received requests have been consumed. */
     public long millis() {
         return takenMillis;
     }
 
-    /** Whether that is some rounds ago: the one that takes the rest comes with its credits. */
+    /** Returns whether the watermark lags. It catches up in the cycle in which credits become available again. */
     public boolean isBehind() {
         return behind;
     }

@@ -1,4 +1,4 @@
-/** How requests come in, on threads of the transport: ACCEPT, DECODE and AUTHENTICATE, up to the request ring. */
+/** The stages that receive connections and publish to the request ring: ACCEPT, DECODE and AUTHENTICATE. */
 @NullMarked
 package io.zookit.pipeline.arrival;
 

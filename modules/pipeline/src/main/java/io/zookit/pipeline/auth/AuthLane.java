@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The threads of one scheme, and the credentials that wait for them. Each scheme has its own, so that one that hangs takes nothing from
- * the others. A thread is made when it is needed and ends when it has been idle for a while.
+ * The thread pool and bounded queue of one authentication scheme. Each scheme has its own, so a scheme that hangs does
+ * not affect the others. Threads are created on demand and end after an idle timeout.
  */
 public final class AuthLane {
     public static final int THREADS_MAX = 4;
     private static final int QUEUE_MAX = 10_000;
-    /** Of credentials that wait or are looked at; a single packet may have more. */
+    /** The limit for the total size of queued and running credentials. A single packet may exceed it. */
     private static final long BYTES_MAX = 16 << 20;
 
     private static final int IDLE_SECONDS = 10;
@@ -24,7 +24,9 @@ public final class AuthLane {
     private final AtomicLong bytes = new AtomicLong();
 
     /**
-     * @param name becomes part of the names of the threads
+     * Creates a pool without starting any thread.
+     *
+     * @param name a suffix for the thread names
      */
     public AuthLane(String name, ThreadFactory factory) {
         threads = new ThreadPoolExecutor(
@@ -43,9 +45,9 @@ public final class AuthLane {
     }
 
     /**
-     * Has a thread do something with credentials, as soon as one is free.
+     * Submits a task that verifies credentials.
      *
-     * @return false when too much waits already, or the system has no thread left
+     * @return false if the queue is full or the system cannot create a thread
      */
     public boolean execute(RunnableFuture<?> work, int credentialBytes) {
         long before = bytes.getAndAdd(credentialBytes);
@@ -54,35 +56,35 @@ public final class AuthLane {
                 threads.execute(work);
                 return true;
             } catch (RejectedExecutionException | OutOfMemoryError full) {
-                // As below.
+                // Handled below, like exceeding the byte limit.
             }
         }
         release(credentialBytes);
         return false;
     }
 
-    /** Credentials are not needed any more. */
+    /** Stops counting credentials whose task has ended. */
     public void release(int credentialBytes) {
         bytes.addAndGet(-credentialBytes);
     }
 
-    /** Interrupts work, or takes it out of the queue when it has not begun. */
+    /** Interrupts a task, or removes it from the queue if it has not started. */
     public void cancel(RunnableFuture<?> work) {
         work.cancel(true);
         threads.remove(work);
     }
 
-    /** How many threads are at work. */
+    /** Returns the number of threads that are running a task. */
     public int busy() {
         return threads.getActiveCount();
     }
 
-    /** Interrupts everything and takes no more. */
+    /** Interrupts all tasks and rejects new ones. */
     public void shutdown() {
         threads.shutdownNow();
     }
 
-    /** Whether all threads have ended within a time. */
+    /** Waits up to the given time for all threads to end, and returns whether they did. */
     public boolean awaitEnd(long nanos) throws InterruptedException {
         return threads.awaitTermination(nanos, TimeUnit.NANOSECONDS);
     }

@@ -8,11 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the operator reads about authentication: who was denied, and what is wrong with a scheme. Clients can bring about such lines as
- * often as they like, so each kind of line has a number of them a minute, and the next one says how many were left out.
+ * Logs authentication denials and plugin failures. Clients can trigger these messages at will, so each kind is limited
+ * to a number of lines per minute, and the next line reports how many were suppressed. Thread-safe.
  *
- * <p>A failure is told by its class and the place in the code, without its message: plugins put into messages what they were parsing,
- * and that is often a secret. All methods may be called by any thread.
+ * <p>An exception is logged with its class and code location but without its message. Plugins often include the input
+ * they were parsing in a message, and that input is often a secret.
  */
 public final class AuthLog {
     private static final Logger LOG = LoggerFactory.getLogger(AuthLog.class);
@@ -23,16 +23,18 @@ public final class AuthLog {
 
     private final ServerClock clock;
     private final Consumer<String> lines;
-    /** As many as there are schemes and methods of schemes. */
+    /** The rate limit for each kind of message. The number of schemes and their methods bounds the size. */
     private final Map<String, Budget> budgets = new ConcurrentHashMap<>();
 
-    /** Writes warnings into the server's log. */
+    /** Creates an instance that writes warnings to the server log. */
     public AuthLog(ServerClock clock) {
         this(clock, LOG::warn);
     }
 
     /**
-     * @param lines takes each line
+     * Creates an instance with a custom log.
+     *
+     * @param lines receives the log lines
      */
     public AuthLog(ServerClock clock, Consumer<String> lines) {
         this.clock = clock;
@@ -40,11 +42,11 @@ public final class AuthLog {
     }
 
     /**
-     * A plugin threw something.
+     * Logs an exception thrown by a plugin.
      *
-     * @param plugin such as {@code scheme digest}
-     * @param method which of its methods
-     * @param consequence what becomes of the request
+     * @param plugin the plugin, such as {@code scheme digest}
+     * @param method the name of the method that failed
+     * @param consequence the effect on the request
      */
     public void failed(String plugin, String method, Throwable failure, String consequence) {
         say(
@@ -54,10 +56,10 @@ public final class AuthLog {
     }
 
     /**
-     * A client was denied.
+     * Logs that a client was denied.
      *
-     * @param subject such as {@code scheme digest}; not what a client made up
-     * @param line who, by what, and why
+     * @param subject the key for rate limiting, such as {@code scheme digest}; must not be text chosen by a client
+     * @param line the message, which names the client, the scheme and the reason
      */
     public void denied(String subject, String line) {
         say(subject, DENIALS_A_MINUTE, line);
@@ -71,7 +73,7 @@ public final class AuthLog {
         }
     }
 
-    /** What was thrown, and where; without any message. */
+    /** Describes an exception and its causes by class and code location, without their messages. */
     public static String text(Throwable failure) {
         StringBuilder text = new StringBuilder();
         Throwable next = failure;
@@ -86,7 +88,7 @@ public final class AuthLog {
         return text.toString();
     }
 
-    /** Lines of one kind within a minute. */
+    /** The per-minute limit for one kind of message. */
     private static final class Budget {
         private final int linesMax;
         private long beganMillis;
@@ -97,7 +99,7 @@ public final class AuthLog {
             this.linesMax = linesMax;
         }
 
-        /** How many lines were left out since the last one; -1 when this one is to be left out too. */
+        /** Returns the number of lines suppressed since the last logged one, or -1 if this line must be suppressed. */
         synchronized long take(long nowMillis) {
             if (lines == 0 || nowMillis - beganMillis >= MINUTE_MILLIS) {
                 beganMillis = nowMillis;

@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of one step of an authentication, on its way from AUTHENTICATE to the owner of the state.
+ * The result of one authentication step, passed from the AUTHENTICATE stage to the state thread.
  *
- * @param reason why the client has proved nothing and is closed; {@code null} when it is not
- * @param proved the identities it has proved with this step; none when it is to go on, too
- * @param lasts whether it still has them
- * @param grants what may give further identities for them
- * @param token what the client is sent; {@code null} for nothing
- * @param log takes the reason when the client is denied after all
+ * @param reason the reason for denying the client and closing its connection, or {@code null} if it is not denied
+ * @param proved the identities that this step established; empty if the exchange needs more steps
+ * @param lasts returns whether these identities are still valid
+ * @param grants the plugins that may grant additional identities for them
+ * @param token the token to send to the client, or {@code null} for none
+ * @param log logs the reason if the client is denied later
  */
 public record AuthVerdict(
         @Nullable String reason,
@@ -27,7 +27,7 @@ public record AuthVerdict(
         List<IdentityGrant> grants,
         byte @Nullable [] token,
         Consumer<String> log) {
-    /** The client has proved nothing. A scheme may hand on the message of an exception, and many have none. */
+    /** Returns a denial. The reason is nullable because a scheme may pass on the message of an exception. */
     public static AuthVerdict denied(@Nullable String reason) {
         return new AuthVerdict(
                 Objects.requireNonNullElse(reason, "no reason is given"),
@@ -38,7 +38,7 @@ public record AuthVerdict(
                 unused -> {});
     }
 
-    /** Writes the token into the reply to an auth packet, which has no body otherwise. */
+    /** Writes the token, if any, as the body of the response to an auth packet. */
     public ErrorCode writeToken(JuteWriter reply) {
         if (token != null) {
             reply.writeBuffer(token);

@@ -18,8 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Says who a client is that comes without a session, and proves it in one step. Schemes are asked on threads of their own here too, and whatever
- * goes wrong, the client has proved nothing. Any thread but those of the pipeline.
+ * Authenticates a client that has no session, such as an administrator, in a single step. The scheme verifies the
+ * credentials on a separate thread, and any failure denies the client.
+ *
+ * <p>Thread-safe, but the call blocks, so pipeline threads must not use it.
  */
 public final class Credentials implements AutoCloseable {
     private final Map<String, AuthScheme> schemes;
@@ -29,9 +31,11 @@ public final class Credentials implements AutoCloseable {
     private final AuthLane lane;
 
     /**
-     * @param schemes by name; they deny where a plugin fails
-     * @param grants what may give further identities
-     * @param timeoutMillis how long a scheme may take
+     * Creates an authenticator.
+     *
+     * @param schemes the schemes by name, wrapped so that a plugin failure denies the client
+     * @param grants the plugins that may grant additional identities
+     * @param timeoutMillis the time limit for a scheme
      */
     public Credentials(
             Map<String, AuthScheme> schemes,
@@ -47,11 +51,12 @@ public final class Credentials implements AutoCloseable {
     }
 
     /**
-     * The identities that a client has by one scheme, and those it is granted for them.
+     * Returns the identities that a client has under one scheme, and those granted for them.
      *
      * @param scheme the name of the scheme
-     * @param given in the scheme's own format; empty for a client that is known by its address or its certificate
-     * @return none when it has proved nothing
+     * @param given the credentials in the scheme's format; empty for a client identified by its address or
+     *     certificate
+     * @return the identities; empty if authentication failed
      */
     public List<Id> prove(PeerFacts client, String scheme, byte[] given) {
         AuthScheme asked = schemes.get(scheme);
@@ -101,14 +106,14 @@ public final class Credentials implements AutoCloseable {
         return List.of();
     }
 
-    /** Identities that have ended before they are used are none. */
+    /** Discards identities that have already expired. */
     private static AuthStep lasting(AuthStep step) {
         return step instanceof AuthStep.Identities proved
                 ? new AuthStep.Identities(proved.lasts().getAsBoolean() ? List.copyOf(proved.ids()) : List.of())
                 : step;
     }
 
-    /** Interrupts the schemes. */
+    /** Interrupts the running authentication attempts. */
     @Override
     public void close() {
         lane.shutdown();

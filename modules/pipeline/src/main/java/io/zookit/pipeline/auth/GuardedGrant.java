@@ -5,7 +5,7 @@ import io.zookit.spi.auth.IdentityGrant;
 import java.util.List;
 import java.util.Objects;
 
-/** A plugin's grant as the pipeline asks it: when the plugin fails it grants nothing, and the log says so. */
+/** Wraps a plugin's identity grant so that a failure is logged and grants nothing. */
 public final class GuardedGrant implements IdentityGrant {
     private final IdentityGrant grant;
     private final AuthLog log;

@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * A plugin's scheme as the pipeline asks it: whatever the plugin throws, an {@link Error} as well, and where it answers {@code null},
- * the answer is the one that allows nothing, and the log says so. Most of these calls happen on the owner of the state, where anything
- * thrown would stop the server.
+ * Wraps a plugin's authentication scheme so that it fails closed. If the plugin throws anything, including an
+ * {@link Error}, or returns {@code null}, the failure is logged and the result is the one that allows nothing. Most
+ * calls happen on the state thread, where an exception would stop the server.
  */
 public final class GuardedScheme implements AuthScheme {
     private static final String DENIED = "denied";
@@ -30,7 +30,7 @@ public final class GuardedScheme implements AuthScheme {
         return name;
     }
 
-    /** The scheme in a line of the log. */
+    /** Returns the label of a scheme in log messages. */
     public static String subject(String name) {
         return "scheme " + name;
     }
@@ -40,7 +40,7 @@ public final class GuardedScheme implements AuthScheme {
         return ask("initialIdentities", () -> List.copyOf(scheme.initialIdentities(peer)), List.of(), "no identity");
     }
 
-    /** As the plugin answers: the exchange runs in AUTHENTICATE, which denies when it fails. */
+    /** Delegates without a guard. The exchange runs in the AUTHENTICATE stage, which denies the client on failure. */
     @Override
     public AuthExchange begin(PeerFacts peer) {
         return scheme.begin(peer);
@@ -53,7 +53,7 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public boolean matches(String identity, String expression) {
-        // Written out: it runs for every request, and a supplier would be made for each.
+        // The guard is inlined because this runs for every request, and a lambda would be allocated each time.
         try {
             return scheme.matches(identity, expression);
         } catch (Throwable failure) {

@@ -3,8 +3,8 @@ package io.zookit.pipeline.auth;
 import io.zookit.spi.auth.AuthExchange;
 
 /**
- * An exchange that waits for the client's next step.
+ * An authentication exchange that is waiting for the client's next step.
  *
- * @param scheme whose it is
+ * @param scheme the name of the scheme that started the exchange
  */
 public record OpenExchange(String scheme, AuthExchange exchange) {}

@@ -9,11 +9,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * What one client has proved since it connected, each identity for as long as its scheme says, and what that makes of the client. Used
- * by the owner of the state.
+ * The identities of one connection: those that the client has authenticated since it connected, each for as long as its
+ * scheme keeps it valid, plus its initial and granted identities. Not thread-safe; used only by the state thread.
  */
 public final class Proofs {
-    /** More than any client has use for. Each is looked at for every request, and goes to the leader with every write. */
+    /**
+     * The limit is far above normal use. It is needed because every identity is checked for each request and forwarded
+     * to the leader with each write.
+     */
     static final int IDENTITIES_MAX = 1_000;
 
     static final int CHARACTERS_MAX = 1 << 20;
@@ -23,7 +26,7 @@ public final class Proofs {
     private final List<Proof> proofs = new ArrayList<>(1);
     private List<Id> identities;
 
-    /** An identity, and whether the client still has it. */
+    /** An authenticated identity and the check of whether it is still valid. */
     private record Proof(Id id, BooleanSupplier lasts) {
         boolean hasEnded() {
             return !lasts.getAsBoolean();
@@ -31,7 +34,9 @@ public final class Proofs {
     }
 
     /**
-     * @param initial what the client has been since it connected, and what it was granted for that
+     * Creates an instance without authenticated identities.
+     *
+     * @param initial the identities that the client has had since it connected, including those granted for them
      */
     public Proofs(List<Id> initial, List<IdentityGrant> grants) {
         this.initial = initial;
@@ -40,9 +45,9 @@ public final class Proofs {
     }
 
     /**
-     * Adds what was proved now. The newest proof of an identity counts.
+     * Adds newly authenticated identities. If an identity is already present, the new validity check replaces the old.
      *
-     * @return false when these would be too many identities; then nothing was added
+     * @return false, without adding anything, if there would be too many identities or they would be too long
      */
     public boolean add(List<Id> proved, BooleanSupplier lasts) {
         proofs.removeIf(earlier -> proved.contains(earlier.id()) || earlier.hasEnded());
@@ -62,7 +67,7 @@ public final class Proofs {
         return ids.stream().mapToLong(id -> id.id().length()).sum();
     }
 
-    /** Everything the client is at this moment. */
+    /** Returns the client's current identities. */
     public List<Id> identities() {
         if (proofs.removeIf(Proof::hasEnded)) {
             identities = known();
@@ -70,7 +75,7 @@ public final class Proofs {
         return identities;
     }
 
-    /** The grants are asked anew each time: what was granted for an identity goes with it. */
+    /** Recomputes the identities, including the grants, so that a granted identity expires with its source. */
     private List<Id> known() {
         Set<Id> known = new LinkedHashSet<>(initial);
         proofs.forEach(proof -> known.add(proof.id()));

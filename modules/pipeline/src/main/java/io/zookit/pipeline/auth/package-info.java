@@ -1,7 +1,7 @@
 /**
- * How clients prove who they are: plugins are asked through {@link io.zookit.pipeline.auth.GuardedScheme} and
- * {@link io.zookit.pipeline.auth.GuardedGrant}, which deny what a plugin throws, and {@link io.zookit.pipeline.auth.AuthLane} has the threads
- * on which one scheme looks at credentials.
+ * Client authentication. {@link io.zookit.pipeline.auth.GuardedScheme} and {@link io.zookit.pipeline.auth.GuardedGrant}
+ * wrap the plugins so that a failure denies access. {@link io.zookit.pipeline.auth.AuthLane} provides the threads on
+ * which one scheme verifies credentials.
  */
 @NullMarked
 package io.zookit.pipeline.auth;

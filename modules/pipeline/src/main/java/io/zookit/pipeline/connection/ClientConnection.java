@@ -17,20 +17,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection as the pipeline knows it. A comment names the owner of each group of fields: the connection's transport thread for
- * DECODE, the owner of the replicated state, and the scheme's thread for AUTHENTICATE. The owner of the state sets the phase while it is
- * {@link Phase#CONNECTING}, when the transport thread reads nothing. What is volatile is read by other threads too.
+ * The pipeline's state for one client connection.
+ *
+ * <p>Each group of fields belongs to the thread named in its comment: the connection's transport thread for DECODE, the
+ * state thread, or a scheme's thread for AUTHENTICATE. Other threads may also read the volatile fields. The state
+ * thread changes the phase while it is {@link Phase#CONNECTING}, when the transport thread does not read from the
+ * connection.
  */
 public final class ClientConnection implements Caller, Asker {
-    /** How far the conversation has come, for DECODE. */
+    /** The protocol phase, which determines what DECODE reads next. */
     public enum Phase {
-        /** Nothing was said yet: a word or a connect request comes. */
+        /** Nothing has been received. A four-letter command or a connect request is expected. */
         NEW,
-        /** The session is being decided, or credentials are looked at; nothing is read. */
+        /** A connect request or credentials are being processed. Reading is paused. */
         CONNECTING,
-        /** Requests come. */
+        /** Requests are expected. */
         OPEN,
-        /** Nothing more is taken: the connection is about to close. */
+        /** Nothing more is read, and the connection is about to close. */
         ENDED
     }
 
@@ -40,16 +43,16 @@ public final class ClientConnection implements Caller, Asker {
     private final long acceptedMillis;
     private volatile boolean closed;
 
-    // DECODE
+    // Transport thread (DECODE)
     private Phase phase = Phase.NEW;
     private long readNanos;
     private long receivedBytes;
-    /** Whether so much of it waits that nothing more is read. Written by the owner of the state. */
+    /** Whether reading is paused because too many requests are queued. Written by the state thread. */
     private volatile boolean overfull;
-    /** Whether it has brought something for which there was no room. Set by DECODE, ended by the owner of the state. */
+    /** Whether reading is paused for lack of pipeline capacity. Set by DECODE and cleared by the state thread. */
     private volatile boolean starved;
 
-    // Owner of the state
+    // State thread
     private @Nullable Session<ClientConnection> session;
 
     private int term;
@@ -60,9 +63,9 @@ public final class ClientConnection implements Caller, Asker {
     private boolean answersReadOnlyByte;
     private int protocolVersion;
     private volatile List<Id> identities;
-    /** Most connections prove nothing. */
+    /** Created lazily, because most connections never authenticate. */
     private @Nullable Proofs proofs;
-    /** Most connections are idle, and have no need for one. */
+    /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
 
     private @Nullable JuteWriter output;
@@ -75,11 +78,13 @@ public final class ClientConnection implements Caller, Asker {
     private @Nullable ArrayDeque<InFlight> away;
     private long nextTouchMillis = Long.MIN_VALUE;
 
-    // AUTHENTICATE, which has one step at a time
+    // Scheme's thread (AUTHENTICATE), one step at a time
     private @Nullable OpenExchange exchange;
 
     /**
-     * @param number counts the connections of this server
+     * Creates the state of an accepted connection.
+     *
+     * @param number the sequence number of the connection on this server
      */
     public ClientConnection(
             int number, Connection transport, ReplyStage replies, List<Id> identities, long acceptedMillis) {
@@ -90,7 +95,7 @@ public final class ClientConnection implements Caller, Asker {
         this.acceptedMillis = acceptedMillis;
     }
 
-    /** The same in every run of a simulation, as is the order of sets of connections by that. */
+    /** Returns the connection number, so that hash sets iterate in the same order in every run of a simulation. */
     @Override
     public int hashCode() {
         return number;
@@ -106,19 +111,19 @@ public final class ClientConnection implements Caller, Asker {
     }
 
     /**
-     * It has shown certificates. They are known before anything it sends, and so before the owner of the state has something to decide for it.
-     * Transport thread.
+     * Replaces the initial identities once the client's certificates are available. The transport thread calls this
+     * before it decodes the first bytes, and therefore before the state thread processes any request.
      */
     public void showed(List<Id> known) {
         identities = known;
     }
 
-    /** When it was accepted, in milliseconds of the monotonic clock. */
+    /** Returns when the connection was accepted, in milliseconds of the monotonic clock. */
     public long acceptedMillis() {
         return acceptedMillis;
     }
 
-    /** Whether the other end is gone. Any thread. */
+    /** Returns whether the transport has reported the connection as closed. Thread-safe. */
     @Override
     public boolean isClosed() {
         return closed;
@@ -136,7 +141,7 @@ public final class ClientConnection implements Caller, Asker {
         phase = next;
     }
 
-    /** When the bytes being decoded were read. */
+    /** Returns when the bytes being decoded were read, on the monotonic clock. */
     public long readNanos() {
         return readNanos;
     }
@@ -145,7 +150,7 @@ public final class ClientConnection implements Caller, Asker {
         readNanos = nanos;
     }
 
-    /** Bytes of frames that were taken. Another thread may see a number from a moment ago. */
+    /** Returns the number of bytes decoded so far. Other threads may see a slightly stale value. */
     public long receivedBytes() {
         return receivedBytes;
     }
@@ -154,16 +159,16 @@ public final class ClientConnection implements Caller, Asker {
         receivedBytes += taken;
     }
 
-    /** Its session, {@code null} until one was opened or resumed. */
+    /** Returns the session, or {@code null} until one has been created or resumed. */
     @Nullable
     public Session<ClientConnection> session() {
         return session;
     }
 
     /**
-     * It has a session from now on.
+     * Binds the connection to a session.
      *
-     * @param term the term of the server's role in which this is so
+     * @param term the current term of the server's role
      */
     public void session(Session<ClientConnection> opened, int term) {
         session = opened;
@@ -204,12 +209,12 @@ public final class ClientConnection implements Caller, Asker {
         awaitsRenewal = queued;
     }
 
-    /** The term of the server's role in which it got its session. */
+    /** Returns the term of the server's role in which the connection was bound to its session. */
     public int term() {
         return term;
     }
 
-    /** What its client has asked for in its connect request and this server can do, by the bits of the protocol version. */
+    /** Returns the negotiated protocol version, whose bits are the extensions that client and server both support. */
     public int protocolVersion() {
         return protocolVersion;
     }
@@ -218,7 +223,7 @@ public final class ClientConnection implements Caller, Asker {
         protocolVersion = agreed;
     }
 
-    /** Whether its connect request had a readOnly byte, so that the answer has one too. */
+    /** Returns whether the connect request had a {@code readOnly} byte, in which case the response has one too. */
     public boolean answersReadOnlyByte() {
         return answersReadOnlyByte;
     }
@@ -238,9 +243,9 @@ public final class ClientConnection implements Caller, Asker {
     }
 
     /**
-     * Takes in what it has proved.
+     * Adds the identities from an authentication result.
      *
-     * @return false when it has proved nothing that counts and is to be closed
+     * @return false if the client is denied and the connection must be closed
      */
     public boolean prove(AuthVerdict verdict) {
         if (verdict.reason() != null) {
@@ -256,7 +261,7 @@ public final class ClientConnection implements Caller, Asker {
         return false;
     }
 
-    /** The authentication that waits for its next step; {@code null} for none. */
+    /** Returns the authentication exchange that is waiting for the client's next step, or {@code null}. */
     public @Nullable OpenExchange exchange() {
         return exchange;
     }
@@ -272,7 +277,7 @@ public final class ClientConnection implements Caller, Asker {
         }
     }
 
-    /** What was asked and not answered yet, in order. */
+    /** Returns the queue of requests that are waiting for their response, in request order. */
     public ArrayDeque<InFlight> waiting() {
         if (waiting == null) {
             waiting = new ArrayDeque<>(0);
@@ -280,19 +285,19 @@ public final class ClientConnection implements Caller, Asker {
         return waiting;
     }
 
-    /** How much of it there is. */
+    /** Returns the number of requests that are waiting for their response. */
     public int waitingCount() {
         return waiting == null ? 0 : waiting.size();
     }
 
-    /** Keeps nothing to wait in while nothing waits. */
+    /** Frees the queue of waiting requests if it is empty. */
     public void endWaiting() {
         if (waitingCount() == 0) {
             waiting = null;
         }
     }
 
-    /** Replies and events written in this turn and not handed to the transport yet; {@code null} for none. */
+    /** Returns the responses and events buffered in this cycle, or {@code null} if there are none. */
     @Nullable
     JuteWriter output() {
         return output;
@@ -302,7 +307,7 @@ public final class ClientConnection implements Caller, Asker {
         output = writer;
     }
 
-    /** What it has been sent and has not taken; {@code null} while that is little. */
+    /** Returns the accounting of output that the client has not read, or {@code null} while there is little. */
     public UnreadAnswers.@Nullable Ledger unread() {
         return unread;
     }
@@ -311,7 +316,7 @@ public final class ClientConnection implements Caller, Asker {
         unread = ledger;
     }
 
-    /** Its requests that are not carried out yet, because it has not taken earlier answers; {@code null} for none. */
+    /** Returns the deferred requests, which have not been executed yet, or {@code null} if there are none. */
     public @Nullable HeldRequests held() {
         return held;
     }
@@ -320,7 +325,7 @@ public final class ClientConnection implements Caller, Asker {
         held = requests;
     }
 
-    /** Whether nothing more is to be read from it for now. Any thread. */
+    /** Returns whether reading is paused because too many requests are queued. Thread-safe. */
     public boolean isOverfull() {
         return overfull;
     }
@@ -329,28 +334,28 @@ public final class ClientConnection implements Caller, Asker {
         overfull = now;
     }
 
-    /** It has brought something for which there is no room yet. Transport thread. */
+    /** Sets whether reading is paused for lack of pipeline capacity. */
     public void starved(boolean now) {
         starved = now;
     }
 
-    /** Whether it is this server that does not listen to it, so that its silence says nothing. */
+    /** Returns whether the server has paused reading, in which case inactivity is not the client's fault. */
     public boolean isKeptWaiting() {
         return overfull || starved;
     }
 
-    /** Counts what its reads that wait take; returns the sum. */
+    /** Adds to the memory counted for this connection's waiting reads, and returns the new total. */
     long addWaitingBytes(int more) {
         waitingBytes += more;
         return waitingBytes;
     }
 
-    /** What is counted for it. */
+    /** Returns the metrics of this connection. */
     public ConnectionStatistics statistics() {
         return statistics;
     }
 
-    /** Whether something came from it in this turn. */
+    /** Returns whether a request from this connection was received in the current cycle. */
     public boolean isHeard() {
         return heard;
     }
@@ -359,7 +364,7 @@ public final class ClientConnection implements Caller, Asker {
         heard = inThisTurn;
     }
 
-    /** Whether this server is done with it: what it still brings is not taken up. */
+    /** Returns whether the server has abandoned this connection and ignores its remaining requests. */
     public boolean isLetGo() {
         return letGo;
     }
@@ -368,7 +373,7 @@ public final class ClientConnection implements Caller, Asker {
         letGo = true;
     }
 
-    /** Its writes that the leader has not decided yet, in order; also in {@link #waiting}. */
+    /** Returns the writes that the leader has not yet decided, in order. They are also in {@link #waiting}. */
     public ArrayDeque<InFlight> away() {
         if (away == null) {
             away = new ArrayDeque<>();
@@ -376,14 +381,14 @@ public final class ClientConnection implements Caller, Asker {
         return away;
     }
 
-    /** The client does not wait for them any more; returns how many there were. */
+    /** Discards the undecided writes because the client no longer waits for them, and returns their number. */
     public int forgetAway() {
         int count = away == null ? 0 : away.size();
         away = null;
         return count;
     }
 
-    /** When the leader is to hear again that the session is alive, in milliseconds of the monotonic clock. */
+    /** Returns when session activity is next reported to the leader, in milliseconds of the monotonic clock. */
     public long nextTouchMillis() {
         return nextTouchMillis;
     }

@@ -7,9 +7,12 @@ import io.zookit.wire.ReplyHeader;
 import io.zookit.wire.Xid;
 import org.jspecify.annotations.Nullable;
 
-/** Writes watch events. The frame of one is the same for all who hear of it, so it is encoded once for the second and all others. */
+/**
+ * Encodes watch events. An event has the same frame for all watchers, so the frame is cached when a second watcher
+ * receives it and is copied from then on.
+ */
 final class EventFrame {
-    /** The state every event announces: the client is connected. */
+    /** The connection state that every event reports. */
     private static final int SYNC_CONNECTED = 3;
 
     private final JuteWriter frame = new JuteWriter(256);
@@ -17,9 +20,9 @@ final class EventFrame {
     private String path = "";
     private long zxid;
 
-    /** Writes the frame of an event, and returns how many bytes it has. */
+    /** Writes the frame of an event and returns its length in bytes. */
     int write(JuteWriter writer, WatchEventType nextType, String nextPath, long nextZxid) {
-        // All who hear of an event are told one after the other, with the same string.
+        // The watchers of an event are notified consecutively with the same string, so this comparison is cheap.
         if (nextType != type || nextZxid != zxid || !nextPath.equals(path)) {
             type = nextType;
             path = nextPath;

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests of one connection that wait for a lease, for the client to read earlier responses, or for a retry. */
 public final class HeldRequests {
-    /** What a request costs beside its frame. */
+    /** The estimated memory of a request in addition to its frame. */
     private static final int REQUEST_BYTES = 200;
 
     private final ArrayDeque<Request> requests = new ArrayDeque<>(4);
     private long bytes;
 
-    /** About how much memory they take. */
+    /** Returns the estimated memory of the requests. */
     public long bytes() {
         return bytes;
     }
@@ -26,7 +26,7 @@ public final class HeldRequests {
         bytes += cost(request);
     }
 
-    /** The oldest; {@code null} for none. */
+    /** Returns the oldest request, or {@code null} if there is none. */
     @Nullable
     public Request first() {
         return requests.peek();

@@ -9,14 +9,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that cannot be answered at once, or a transaction that no client has asked for. A request stands in its connection's queue, so that
- * replies leave in the order of the requests, and is ready when everything up to {@link #readyZxid} has been applied and it has come to the
- * front.
+ * A request whose response must wait, or a proposed transaction for which no client of this server waits.
+ *
+ * <p>A request is kept in its connection's queue, so that responses are sent in request order. It is ready when it is
+ * at the head of the queue and all transactions up to {@link #readyZxid} have been applied.
  */
 public final class InFlight {
-    /** Ready as soon as it comes to the front. */
+    /** The {@code readyZxid} of an entry that is ready as soon as it reaches the head of the queue. */
     public static final long AT_FRONT = 0;
-    /** Not ready before the leader has answered. */
+    /** The {@code readyZxid} of an entry that is waiting for the leader's response. */
     private static final long AWAY = Long.MAX_VALUE;
 
     private @Nullable ClientConnection connection;
@@ -43,17 +44,18 @@ public final class InFlight {
     }
 
     /**
-     * A proposed transaction.
+     * Creates the entry for a proposed transaction.
      *
-     * @param connection who waits for it; {@code null} when no client here does
-     * @param request what is answered by it; {@code null} for the beginning of a session, and when the server itself asked for it
+     * @param connection the connection that waits for it, or {@code null} if none on this server does
+     * @param request the request to respond to, or {@code null} for a session creation or a transaction that the
+     *     server initiated
      */
     public static InFlight write(
             @Nullable ClientConnection connection, @Nullable Request request, TxnHeader header, Txn txn) {
         return new InFlight(connection, request, header.zxid(), header, txn);
     }
 
-    /** A request that changes nothing but has to wait. */
+    /** Creates the entry for a read that has to wait. */
     public static InFlight read(ClientConnection connection, Request request, long readyZxid) {
         return new InFlight(connection, request, readyZxid, null, null);
     }
@@ -68,36 +70,36 @@ public final class InFlight {
         return barrier(connection, AWAY);
     }
 
-    /** A request that another server decides. */
+    /** Creates the entry for a request that is forwarded to the leader. */
     public static InFlight away(ClientConnection connection, Request request) {
         return new InFlight(connection, request, AWAY, null, null);
     }
 
-    /** A request that was away has become a transaction. */
+    /** Records the transaction that the leader created for this forwarded request. */
     public void arrived(TxnHeader decided, Txn change) {
         header = decided;
         txn = change;
         readyZxid = decided.zxid();
     }
 
-    /** A request that was away may be answered, and changes nothing. */
+    /** Marks a forwarded request that has no transaction, or a barrier, as ready. */
     public void arrived() {
         readyZxid = AT_FRONT;
     }
 
-    /** It has left no trace in any log, and never will: it is as if it had just been asked for. */
+    /** Resets this entry to undecided, because its transaction is in no log and never will be. */
     public void lost() {
         header = null;
         txn = null;
         readyZxid = AWAY;
     }
 
-    /** Whether the leader has not answered it. */
+    /** Returns whether this entry is waiting for the leader's response. */
     public boolean isAway() {
         return readyZxid == AWAY;
     }
 
-    /** The client does not wait for the reply any more. */
+    /** Detaches the connection, because the client no longer waits for the response. */
     public void letGo() {
         connection = null;
     }
@@ -124,7 +126,10 @@ public final class InFlight {
         return Objects.requireNonNull(txn, "a read has no transaction");
     }
 
-    /** The digest of the tree after it, as the leader has recorded it; {@code null} when it has not, or was this server. */
+    /**
+     * Returns the tree digest that the leader recorded for this transaction, or {@code null} if it recorded none or
+     * this server is the leader.
+     */
     public LoggedTxn.@Nullable Digest recorded() {
         return recorded;
     }
@@ -133,7 +138,7 @@ public final class InFlight {
         recorded = byLeader;
     }
 
-    /** What was counted for its answer when it began to wait. */
+    /** Returns the bytes that were reserved for the response when the request was queued. */
     public long promisedBytes() {
         return promisedBytes;
     }
@@ -142,7 +147,7 @@ public final class InFlight {
         promisedBytes = answerBytes;
     }
 
-    /** What is counted for it in {@link WaitingReads}. */
+    /** Returns the bytes counted for this entry in {@link WaitingReads}. */
     int waitingBytes() {
         return waitingBytes;
     }
@@ -151,7 +156,7 @@ public final class InFlight {
         waitingBytes = counted;
     }
 
-    /** What applying it gave; set before it can become ready. */
+    /** Returns the result of applying the transaction. It is set before the entry becomes ready. */
     public Outcome outcome() {
         return Objects.requireNonNull(outcome, "a write is answered before it was applied");
     }

@@ -12,42 +12,49 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * REPLY: collects what each connection is to get in this turn, replies and events in one stream, and hands it to the transport
- * once, at the end of the turn; earlier when a crowd is told, so that memory does not grow with the crowd. Runs on the owner of the state.
+ * The REPLY stage. Buffers the responses and watch events of each connection in one stream, and passes the buffer to
+ * the transport once, at the end of the cycle. It flushes earlier when many connections have output, to bound memory.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class ReplyStage {
     private static final int WRITER_BYTES = 4 << 10;
-    /** A writer that has grown beyond this is not kept. */
+    /** The largest buffer that is kept for reuse. */
     private static final int WRITER_BYTES_KEPT = 256 << 10;
-    /** How many connections are written to before what they get is handed over. */
+    /** The number of connections with buffered output that triggers an early flush. */
     static final int TOUCHED_MAX = 1024;
-    /** What all writers may take up that are kept for later: enough for as many connections, if none of them has grown. */
+    /** The total capacity of the pooled buffers: one buffer of the initial size per connection between two flushes. */
     static final long KEPT_BYTES_MAX = (long) TOUCHED_MAX * WRITER_BYTES;
 
     private final Statistics statistics;
     private final UnreadAnswers unread;
-    /** What a client hears whose login by SASL has failed. */
+    /** The error code for a failed SASL login. */
     private final ErrorCode failedLogin;
 
     private final List<ClientConnection> touched = new ArrayList<>();
     private final ArrayDeque<JuteWriter> writers = new ArrayDeque<>();
     private long keptBytes;
     private final EventFrame eventFrame = new EventFrame();
-    /** Events that come up while a reply is being written: they go before it. */
+    /** Watch events triggered while a response is being written. They are inserted before that response. */
     private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES);
 
     private @Nullable ClientConnection replying;
 
     /**
-     * @param unreadBytesMax bytes all clients together may leave unread before long answers wait
+     * Creates the stage for a server that does not require SASL.
+     *
+     * @param unreadBytesMax the total size of unread responses, over all clients, at which large responses are
+     *     deferred
      */
     public ReplyStage(Statistics statistics, long unreadBytesMax) {
         this(statistics, unreadBytesMax, false);
     }
 
     /**
-     * @param needsSasl whether clients are served only after a login by SASL: libraries tell a client so by a code of its own (client protocol,
-     *     sasl)
+     * Creates the stage.
+     *
+     * @param needsSasl whether clients must log in with SASL, in which case client libraries expect a dedicated
+     *     error code for a failed login
      */
     public ReplyStage(Statistics statistics, long unreadBytesMax, boolean needsSasl) {
         this.statistics = statistics;
@@ -55,22 +62,22 @@ public final class ReplyStage {
         this.failedLogin = needsSasl ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
     }
 
-    /** What clients have been sent and have not taken. */
+    /** Returns the tracker of output that clients have not read. */
     public UnreadAnswers unread() {
         return unread;
     }
 
-    /** Writes the body of a reply and says how it went; what it wrote is dropped unless that is OK. */
+    /** Writes the body of a response and returns its error code. The body is discarded unless the code is OK. */
     @FunctionalInterface
     public interface Body {
         ErrorCode write(JuteWriter writer);
     }
 
     /**
-     * Writes a reply.
+     * Writes a response.
      *
-     * @param zxid for the header
-     * @param body writes the body, and decides between a full reply and an error reply
+     * @param zxid the zxid for the response header
+     * @param body writes the body and determines the error code
      */
     public void reply(ClientConnection connection, int xid, long zxid, Body body) {
         if (connection.isClosed()) {
@@ -98,16 +105,17 @@ public final class ReplyStage {
         written(connection, writer);
     }
 
-    /** Writes a reply without a body. */
+    /** Writes a response without a body. */
     public void reply(ClientConnection connection, int xid, long zxid, ErrorCode error) {
         reply(connection, xid, zxid, writer -> error);
     }
 
     /**
-     * Tells a client that it has not proved who it is, and closes its connection. Client libraries look for a token in each answer to a sasl
-     * request, also in this one, and would take the connection for broken without it (client protocol, sasl).
+     * Writes an authentication failure and closes the connection. The response to a SASL request includes an empty
+     * token field, because client libraries expect one even on failure and would otherwise treat the connection as
+     * broken.
      *
-     * @param asked whether a sasl request has brought the credentials, not an auth packet
+     * @param asked true if the credentials came in a SASL request, false if in an auth packet
      */
     public void deny(ClientConnection connection, int xid, boolean asked) {
         if (!connection.isClosed()) {
@@ -123,7 +131,7 @@ public final class ReplyStage {
         close(connection);
     }
 
-    /** Writes the answer to a connect request. */
+    /** Writes the response to a connect request. */
     public void connected(ClientConnection connection, ConnectResponse response) {
         if (!connection.isClosed()) {
             JuteWriter writer = output(connection);
@@ -147,13 +155,13 @@ public final class ReplyStage {
         }
     }
 
-    /** Closes a connection after what was written to it has left. */
+    /** Closes a connection after its buffered output has been sent. */
     public void close(ClientConnection connection) {
         handOver(connection);
         connection.transport().close();
     }
 
-    /** Hands everything over. The end of a turn. */
+    /** Passes all buffered output to the transport. Called at the end of each cycle. */
     public void flush() {
         for (int i = 0; i < touched.size(); i++) {
             handOver(touched.get(i));
@@ -183,14 +191,14 @@ public final class ReplyStage {
         return writer;
     }
 
-    /** What writers take up that no connection has now. */
+    /** Returns the total capacity of the pooled buffers. */
     long keptBytes() {
         return keptBytes;
     }
 
     private void written(ClientConnection connection, JuteWriter writer) {
         connection.statistics().countSent();
-        // At once, so that the next request already finds it counted.
+        // Send a large buffer immediately, so that it is counted as unread before the next request is processed.
         if (writer.length() > UnreadAnswers.LARGE_BYTES) {
             send(connection, writer);
             writer.clear();

@@ -16,25 +16,28 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the memory behind what clients were sent and have not taken yet, for each client and for all together. The data of a znode is
- * handed to the transport as it lies in the tree: however many clients read it, it counts once. Small answers to clients that take them are
- * not looked at here.
+ * Tracks the memory of outbound data that clients have not yet read, per client and in total. Znode data is passed to
+ * the transport without copying, so it counts once however many clients read it. Small responses to clients that keep
+ * up are not tracked.
  *
- * <p>Runs on the owner of the state, but for {@link #taken}.
+ * <p>Not thread-safe; used only by the state thread, except for {@link #taken}.
  */
 public final class UnreadAnswers {
-    /** What a client may leave unread without being looked at; a longer answer always is. */
+    /** The amount of unread output, or the response size, above which a client is tracked. */
     public static final int LARGE_BYTES = 32 << 10;
-    /** A client that has left this much unread is answered nothing more. Below it, transports go on reading what it sends. */
+    /**
+     * The amount of unread output at which a client's requests are deferred. Below it, transports keep reading from the
+     * client.
+     */
     public static final int WINDOW_BYTES = 192 << 10;
 
-    /** What long answers may copy in one turn, so that short ones do not wait for hundreds of them. */
+    /** The bytes that large responses may copy per cycle, so that small responses do not wait for hundreds of them. */
     private static final int TURN_BYTES_MAX = 1 << 20;
 
-    /** In how many looks a client has to take nothing: when the server itself was late, the client is not to blame. */
+    /** The checks without progress before a client is stuck, so that a pause of the server is not blamed on it. */
     private static final int PATIENCE_LOOKS = 10;
 
-    /** A frame has its length in 31 bits, and some room is left for what surrounds the data. */
+    /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
     private static final long ANSWER_BYTES_MAX = 1L << 30;
 
     private final long bytesMax;
@@ -45,13 +48,15 @@ public final class UnreadAnswers {
     private long copiedInTurn;
 
     /**
-     * @param bytesMax bytes that all clients together may leave unread before long answers wait, whichever client they are for
+     * Creates a tracker.
+     *
+     * @param bytesMax the total size of unread responses at which large responses are deferred for all clients
      */
     public UnreadAnswers(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** What one client has not taken. */
+    /** The unread output of one client. */
     static final class Ledger {
         private final ArrayDeque<Part> parts = new ArrayDeque<>(4);
         private long sentBytes;
@@ -62,7 +67,9 @@ public final class UnreadAnswers {
         private int looks;
         private boolean givenUp;
 
-        /** Whether it takes something now and then; to be asked at every look. */
+        /**
+         * Returns whether the client has stopped reading. Must be called at every check, because it tracks progress.
+         */
         private boolean isStuck(long pendingBytes, long nowMillis, long patienceMillis) {
             long takenNow = sentBytes - pendingBytes;
             if (progressMillis == Long.MIN_VALUE || takenNow > takenBytes || pendingBytes == 0) {
@@ -76,56 +83,56 @@ public final class UnreadAnswers {
     }
 
     /**
-     * A part of an answer.
+     * A part of a response.
      *
-     * @param end how much had been sent with it
-     * @param bytes its array
-     * @param shared whether others may have it too
+     * @param end the number of bytes sent to the client up to and including this part
+     * @param bytes the array that backs the part
+     * @param shared whether other responses may refer to the same array
      */
     private record Part(long end, byte[] bytes, boolean shared) {}
 
-    /** A turn of the owner begins. */
+    /** Resets the per-cycle copy budget at the start of a cycle. */
     public void turnBegins() {
         copiedInTurn = 0;
     }
 
-    /** Whether long answers have to wait: until clients have taken something, or only until the next turn. */
+    /** Returns whether large responses must wait, either until clients read more or until the next cycle. */
     public boolean isFull() {
         return bytes >= bytesMax || copiedInTurn >= TURN_BYTES_MAX;
     }
 
-    /** Whether it is only for the next turn that they wait. */
+    /** Returns whether large responses must wait only until the next cycle. */
     public boolean isFullForThisTurn() {
         return bytes < bytesMax && copiedInTurn >= TURN_BYTES_MAX;
     }
 
-    /** No answer is longer than what all clients together may leave unread, nor than a frame can be. */
+    /** Returns whether a response fits both the total limit for unread output and a frame. */
     public boolean fits(long answerBytes) {
         return answerBytes <= Math.min(bytesMax, ANSWER_BYTES_MAX);
     }
 
-    /** Bytes of memory behind unread answers, with those that are promised. */
+    /** Returns the memory of unread responses in bytes, including reservations. */
     public long bytes() {
         return bytes;
     }
 
-    /** Whether there are clients that have left much unread, or are being sent a large answer. */
+    /** Returns whether any client is tracked because it has much unread output or is receiving a large response. */
     public boolean isBehind() {
         return !behind.isEmpty();
     }
 
-    /** Names each of these clients. */
+    /** Calls a consumer for each tracked client. */
     public void forEachBehind(Consumer<ClientConnection> taker) {
         behind.forEach(taker);
     }
 
-    /** Whether a client has to take something before it is answered again. */
+    /** Returns whether a client must read some of its output before it gets more responses. */
     public boolean holdsBack(ClientConnection connection) {
         Ledger ledger = look(connection);
         return ledger != null && connection.transport().pendingBytes() + ledger.promisedBytes >= WINDOW_BYTES;
     }
 
-    /** Sends what was written for a client. */
+    /** Sends a client's buffered output, and tracks it if necessary. */
     public void send(ClientConnection connection, JuteWriter writer) {
         Connection transport = connection.transport();
         if (writer.length() > LARGE_BYTES || look(connection) != null) {
@@ -143,7 +150,7 @@ public final class UnreadAnswers {
         }
     }
 
-    /** A client was sent an event. Events come unasked, so that only their number can be bounded. */
+    /** Counts a watch event. Events cannot be deferred, so the server can only limit how much stays unread. */
     void event(ClientConnection connection, int length) {
         Ledger ledger = connection.unread();
         if (ledger != null) {
@@ -151,7 +158,7 @@ public final class UnreadAnswers {
         }
     }
 
-    /** An answer will be due that cannot be put off then. */
+    /** Reserves memory for a future response that cannot be deferred when it becomes due. */
     public void promise(ClientConnection connection, long answerBytes) {
         if (!connection.isClosed()) {
             begin(connection).promisedBytes += answerBytes;
@@ -159,7 +166,7 @@ public final class UnreadAnswers {
         }
     }
 
-    /** The answer that was promised is written, or will never be. */
+    /** Releases a reservation because the response has been written or abandoned. */
     public void kept(ClientConnection connection, long answerBytes) {
         Ledger ledger = connection.unread();
         if (ledger != null && answerBytes > 0) {
@@ -169,18 +176,18 @@ public final class UnreadAnswers {
         }
     }
 
-    /** A client may have taken enough to be answered again. Any thread. */
+    /** Reports that a client may have read enough to get responses again. Thread-safe. */
     public void taken(ClientConnection connection) {
         taken.add(connection);
     }
 
-    /** The next client of which {@link #taken} was said; {@code null} for none. */
+    /** Returns the next client that was reported to {@link #taken}, or {@code null} if there is none. */
     @Nullable
     public ClientConnection nextTaken() {
         return taken.poll();
     }
 
-    /** A connection is gone, and its transport holds nothing for it any more. */
+    /** Releases everything counted for a closed connection, whose transport buffers have been freed. */
     public void gone(ClientConnection connection) {
         Ledger ledger = connection.unread();
         if (ledger != null) {
@@ -191,16 +198,15 @@ public final class UnreadAnswers {
     }
 
     /**
-     * Looks at all clients that are behind.
+     * Checks all tracked clients and returns those that read too slowly.
      *
-     * @param patience for how many milliseconds a client may take nothing
-     * @param eventBytesMax what a client may leave unread of events, also where there is room
-     * @return those that have exceeded one of both, each once
+     * @param patience returns how many milliseconds a client may go without reading
+     * @param eventBytesMax the maximum size of unread events per client, even if the total is below its limit
+     * @return the clients that exceed a limit; each client is returned only once
      */
     public List<ClientConnection> tooSlow(long nowMillis, Patience patience, long eventBytesMax) {
         List<ClientConnection> slow = new ArrayList<>();
-        // Events cannot be put off: as long as all clients together have left too much, each may have its share of them
-        // alone.
+        // Events cannot be deferred. While the total is over its limit, each client may hold only an equal share.
         long excess = bytes - bytesMax;
         for (ClientConnection connection : List.copyOf(behind)) {
             Ledger ledger = look(connection);
@@ -219,13 +225,13 @@ public final class UnreadAnswers {
         return slow;
     }
 
-    /** How long a client may take nothing. */
+    /** Returns how long a client may go without reading. */
     @FunctionalInterface
     public interface Patience {
         long millis(ClientConnection connection);
     }
 
-    /** Forgets what a client has taken meanwhile; its ledger, {@code null} when there is nothing to look after. */
+    /** Releases the output that a client has read. Returns its ledger, or {@code null} if it is no longer tracked. */
     @Nullable
     public Ledger look(ClientConnection connection) {
         Ledger ledger = connection.unread();

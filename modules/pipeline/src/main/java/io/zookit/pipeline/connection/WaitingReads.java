@@ -3,23 +3,26 @@ package io.zookit.pipeline.connection;
 import io.zookit.operation.Request;
 
 /**
- * Bounds the memory of reads that wait behind a write of their client. They have left the ring and need no credit, so that nothing else would stop
- * a client that goes on asking while the log hangs. A client may have as many as it leaves to others; then it is not read until some are answered.
+ * Bounds the memory of reads that are queued behind a write of the same client. These reads have left the request ring
+ * and need no proposal credit, so nothing else would stop a client that keeps sending them while the log is stalled.
+ * When a client uses more of the budget than remains free, its connection is not read until some reads complete.
  *
- * <p>Runs on the owner of the state.
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class WaitingReads {
     private final long bytesMax;
     private long bytes;
 
     /**
-     * @param bytesMax what those of all clients together may take
+     * Creates the limiter.
+     *
+     * @param bytesMax the budget for the waiting reads of all clients
      */
     public WaitingReads(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** A read begins to wait. */
+    /** Counts a read that starts to wait. */
     public void begin(ClientConnection connection, InFlight waiting, Request request) {
         int cost = HeldRequests.cost(request);
         waiting.waitingBytes(cost);
@@ -30,7 +33,9 @@ public final class WaitingReads {
         }
     }
 
-    /** Something that has waited does not any more; it need not be a read. */
+    /**
+     * Stops counting an entry that no longer waits. Does nothing for an entry that was not counted, such as a write.
+     */
     public void end(ClientConnection connection, InFlight waited) {
         int cost = waited.waitingBytes();
         if (cost == 0) {
@@ -39,7 +44,7 @@ public final class WaitingReads {
         waited.waitingBytes(0);
         bytes -= cost;
         long own = connection.addWaitingBytes(-cost);
-        // Where requests are held as well, their end has the client read again.
+        // If the connection also has deferred requests, reading resumes when those are processed.
         if (connection.isOverfull() && connection.held() == null && own <= Math.max(0, bytesMax - bytes) / 2) {
             connection.overfull(false);
             connection.transport().resumeReading();

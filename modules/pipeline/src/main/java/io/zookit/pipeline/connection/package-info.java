@@ -1,6 +1,6 @@
 /**
- * A client's connection as the server knows it, with what it has asked and not been answered, and what it has been sent and not taken. REPLY
- * stands here: {@link io.zookit.pipeline.connection.ReplyStage} writes answers and events.
+ * The state of a client connection, including its pending requests and unread output. Also contains
+ * {@link io.zookit.pipeline.connection.ReplyStage}, which writes responses and watch events.
  */
 @NullMarked
 package io.zookit.pipeline.connection;

@@ -32,7 +32,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** What administrators may do with all data of a server. The thread that asks waits; the owner of the state does its part in short turns. */
+/**
+ * Implements the administrative operations on a server's data: snapshot and restore, and their authorization. The
+ * calling thread blocks, while the state thread does its part in short tasks.
+ */
 public final class Administration implements StateAccess, AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -86,7 +89,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         return true;
     }
 
-    /** A snapshot in the storage. */
+    /** A reference to a stored snapshot. */
     private record Taken(SnapshotStore store, long zxid) implements StoredSnapshot {
         @Override
         public void read(SnapshotSink sink) {
@@ -105,7 +108,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         boolean atRest = inspection.ask(() -> want(zxid));
         while (!atRest) {
             pause();
-            // Asked first: what is at rest then has told of its end.
+            // Check this before reading the last snapshot, so that a snapshot that has ended is already recorded.
             atRest = inspection.ask(() -> facts.stages().storage().snapshots().isAtRest());
             SnapshotAt last = facts.lastSnapshot();
             if (last != before && last.zxid() >= zxid) {
@@ -145,7 +148,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         }
     }
 
-    /** Ends the threads of authentication schemes. */
+    /** Stops the threads of the authentication schemes. */
     @Override
     public void close() {
         credentials.close();

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What four-letter words tell about, read by the owner of the state. */
+/** Supplies the server data that four-letter commands and metrics report. Read on the state thread. */
 public record PipelineFacts(
         PipelineOptions options,
         PipelineParts parts,
@@ -42,17 +42,17 @@ public record PipelineFacts(
         Metrics metrics,
         StartFacts start)
         implements ServerFacts {
-    /** What the expiry says of a session that it has let go. */
+    /** The deadline that the expiry plugin returns for a session that it no longer tracks. */
     private static final long ENDING = -1;
 
     /**
-     * What is known since the start.
+     * Values recorded at startup.
      *
-     * @param beganMillis when it was, on the monotonic clock
-     * @param wallOffsetMillis what the wall clock was ahead of the monotonic one then
-     * @param replayed transactions taken from the log
-     * @param snapshotMillis how long the recovery took until the snapshot was there
-     * @param tookMillis how long the recovery took
+     * @param beganMillis the startup time on the monotonic clock
+     * @param wallOffsetMillis the wall clock time minus the monotonic time at startup
+     * @param replayed the number of transactions replayed from the log
+     * @param snapshotMillis the time taken to load the snapshot
+     * @param tookMillis the total recovery time
      */
     public record StartFacts(
             long beganMillis, long wallOffsetMillis, long replayed, long snapshotMillis, long tookMillis) {}
@@ -170,7 +170,7 @@ public record PipelineFacts(
         }
     }
 
-    /** What happens once, at the start. */
+    /** Returns a summary of one sample, for a value that is measured only at startup. */
     private static Summary once(long value) {
         Summary summary = new Summary();
         summary.add(value);
@@ -252,7 +252,7 @@ public record PipelineFacts(
         return byExpiry;
     }
 
-    /** When a session ends if it stays silent; now when its end has begun. */
+    /** Returns when a session expires if it stays inactive, or the current time if it is already expiring. */
     private long deadlineMillis(Session<ClientConnection> session) {
         long deadline = parts.expiry().deadlineMillis(session.id());
         return deadline == ENDING ? parts.clock().monotonicMillis() : deadline;
@@ -330,7 +330,7 @@ public record PipelineFacts(
                 .forEach(connection -> connection.statistics().reset());
     }
 
-    /** Bytes that requests and words had. */
+    /** Returns the total bytes received in requests and four-letter commands. */
     private long bytesReceived() {
         long bytes = 0;
         for (ClientConnection connection : stages.accept().connections()) {

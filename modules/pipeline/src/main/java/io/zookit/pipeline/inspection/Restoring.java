@@ -20,16 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the data of a server, or of the ensemble it leads, that of a snapshot. By transactions: so every member has it, and a crash at any moment
- * leaves what a crash among other writes leaves. The thread that asks drives it; the owner of the state works in turns of a bounded length.
+ * Replaces the data of a standalone server, or of the ensemble that this server leads, with that of a snapshot. The
+ * changes are made through ordinary transactions, so they reach every member and are as crash-safe as other writes. The
+ * calling thread drives the restore, and the state thread does the work in tasks of bounded length.
  */
 final class Restoring {
     private static final Logger LOG = LoggerFactory.getLogger(Restoring.class);
-    /** What a turn of the owner looks at. */
+    /** The maximum number of znode comparisons in one task of the state thread. */
     private static final int LOOKS_PER_TURN = 2_000;
-    /** One to restore, one to see that it holds, and some for clients that write meanwhile. */
+    /** One pass restores, one verifies, and the others undo concurrent client writes. */
     private static final int PASSES_MAX = 5;
-    /** Of the heap, for the data there is and the data that comes. */
+    /** The fraction of the heap that the current and the restored tree may use together. */
     private static final double HEAP_SHARE = 0.8;
 
     private final Inspection inspection;
@@ -37,7 +38,9 @@ final class Restoring {
     private final Runnable pause;
 
     /**
-     * @param pause waits for a moment, or says that the thread is ending
+     * Prepares a restore.
+     *
+     * @param pause waits briefly, and throws if the calling thread is interrupted
      */
     Restoring(Inspection inspection, PipelineFacts facts, Runnable pause) {
         this.inspection = inspection;
@@ -101,7 +104,7 @@ final class Restoring {
                         + " of the snapshot. Keep them out, and restore again");
     }
 
-    /** Has the owner work until there is no more to do. */
+    /** Runs a step on the state thread repeatedly until it returns false. */
     private void drive(BooleanSupplier step) {
         boolean more = true;
         while (more) {
@@ -126,7 +129,7 @@ final class Restoring {
         }
     }
 
-    /** As if all clients had been silent for too long. */
+    /** Proposes closing sessions as if they had expired, while credits last. Returns whether any remain. */
     private boolean endSessions(Deque<Long> sessions) {
         ProposeStage propose = facts.stages().propose();
         while (!sessions.isEmpty() && propose.hasCredit()) {
@@ -142,7 +145,7 @@ final class Restoring {
         return !sessions.isEmpty();
     }
 
-    /** Waits until everything proposed so far has its effect, and says how far that is. */
+    /** Waits until all transactions proposed so far are applied, and returns the zxid of the last one. */
     private long awaitApplied() {
         long last = inspection.ask(() -> facts.stages().propose().lastZxid());
         while (inspection.ask(() -> {

@@ -1,4 +1,4 @@
-/** What a running server tells of itself, and what those may do with all its data who may do everything. */
+/** Monitoring data of a running server, and the administrative snapshot and restore operations. */
 @NullMarked
 package io.zookit.pipeline.inspection;
 

@@ -4,28 +4,33 @@ import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How many connections there are from each address. One that the server has ended frees its place at once, although the client may
- * keep its side open for some seconds; so that a client cannot collect sockets that way, the number of these is limited too. Any thread.
+ * Limits the number of connections per client address. Thread-safe.
+ *
+ * <p>A connection that the server closes stops counting against the limit immediately, although the client may keep its
+ * side open for several seconds. These closing connections have a limit of their own, so that a client cannot
+ * accumulate sockets.
  */
 public final class AddressPlaces {
-    /** Ended connections from one address that are not gone, where the limit for others is lower. */
+    /** The limit for closing connections per address, unless the limit for open connections is higher. */
     private static final int ENDING_MAX = 256;
 
     private final ConcurrentHashMap<InetAddress, Count> counts = new ConcurrentHashMap<>();
     private final int max;
 
     /**
-     * @param max connections from one address, 0 for any number
+     * Creates a limiter.
+     *
+     * @param max the maximum number of open connections per address, or 0 for no limit
      */
     public AddressPlaces(int max) {
         this.max = max;
     }
 
     /**
-     * The connections of one address.
+     * The connection counts of one address.
      *
-     * @param open those that are served
-     * @param ending those that the server has ended and the client has not
+     * @param open the connections that are being served
+     * @param ending the connections that the server has closed but the client has not
      */
     private record Count(int open, int ending) {
         static final Count NONE = new Count(0, 0);
@@ -35,7 +40,7 @@ public final class AddressPlaces {
         }
     }
 
-    /** Counts a connection in; says whether it may stay, and if not, it was not counted. */
+    /** Counts a new connection if it is within the limits, and returns whether it is. */
     public boolean enter(InetAddress address) {
         Count now = counts.merge(address, new Count(1, 0), (before, one) -> before.plus(1, 0));
         boolean fits = max == 0 || (now.open <= max && now.ending <= Math.max(max, ENDING_MAX));
@@ -45,15 +50,15 @@ public final class AddressPlaces {
         return fits;
     }
 
-    /** The server has ended a connection. */
+    /** Records that the server has closed a connection. */
     public void ended(InetAddress address) {
         change(address, -1, 1);
     }
 
     /**
-     * A connection is gone.
+     * Records that a connection is fully closed.
      *
-     * @param ended whether the server had ended it before
+     * @param ended whether the server had closed it earlier
      */
     public void gone(InetAddress address, boolean ended) {
         change(address, ended ? 0 : -1, ended ? -1 : 0);

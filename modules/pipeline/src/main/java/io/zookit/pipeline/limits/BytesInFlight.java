@@ -3,8 +3,10 @@ package io.zookit.pipeline.limits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes of large requests between DECODE and REPLY. Small ones do not count: in the ring they are bounded well enough by the number of
- * slots, and behind it by credits and {@code WaitingReads}. Any thread.
+ * Limits the total size of large requests between DECODE and REPLY. Thread-safe.
+ *
+ * <p>Small requests are not counted. The number of slots bounds them in the request ring, and proposal credits and
+ * {@code WaitingReads} bound them afterwards.
  */
 public final class BytesInFlight {
     private final int largeBytes;
@@ -12,37 +14,39 @@ public final class BytesInFlight {
     private final AtomicLong bytes = new AtomicLong();
 
     /**
-     * @param largeBytes a request above this length counts
-     * @param bytesMax from when on no further request is taken in
+     * Creates a limiter.
+     *
+     * @param largeBytes the length above which a request is counted
+     * @param bytesMax the total above which no more large requests are admitted
      */
     public BytesInFlight(int largeBytes, long bytesMax) {
         this.largeBytes = largeBytes;
         this.bytesMax = bytesMax;
     }
 
-    /** From when on no further request is taken in. */
+    /** Returns the total above which no more large requests are admitted. */
     public long bytesMax() {
         return bytesMax;
     }
 
-    /** Whether further large requests may be taken in. */
+    /** Returns whether more large requests can be admitted. */
     public boolean hasRoom() {
         return bytes.get() <= bytesMax;
     }
 
-    /** Whether a request of a length may be taken in. */
+    /** Returns whether a request of the given length can be admitted. */
     public boolean hasRoomFor(int length) {
         return length <= largeBytes || hasRoom();
     }
 
-    /** A request is taken in, or taken up again. */
+    /** Counts a request that is admitted, or resumed after it was deferred. */
     public void add(int length) {
         if (length > largeBytes) {
             bytes.addAndGet(length);
         }
     }
 
-    /** A request is done, or put aside. */
+    /** Stops counting a request that has completed or is deferred. */
     public void remove(int length) {
         if (length > largeBytes) {
             bytes.addAndGet(-length);

@@ -4,13 +4,15 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.spi.transport.PeerFacts;
 
-/** Keeps connect requests at the rate that is allowed. Belongs to the owner of the state. */
+/** Applies the rate limit for connect requests. Not thread-safe; used only by the state thread. */
 public final class ConnectGate {
     private final TokenBucket tokens;
     private final LimitListener limits;
 
     /**
-     * @param limits counts who is refused
+     * Creates the limiter.
+     *
+     * @param limits is notified of each rejection
      */
     public ConnectGate(TokenBucket tokens, LimitListener limits) {
         this.tokens = tokens;
@@ -18,9 +20,9 @@ public final class ConnectGate {
     }
 
     /**
-     * Whether a connect request may be answered now.
+     * Returns whether a connect request is admitted.
      *
-     * @param renewed whether it asks for a session that exists
+     * @param renewed whether the request resumes an existing session
      */
     public boolean admits(PeerFacts peer, boolean renewed, long nowMillis) {
         if (tokens.take(renewed, nowMillis)) {
@@ -30,7 +32,7 @@ public final class ConnectGate {
         return false;
     }
 
-    /** How likely a connect request is refused by chance at the moment. */
+    /** Returns the current probability that a connect request is dropped at random. */
     public double refusalChance() {
         return tokens.refusalChance();
     }

@@ -1,15 +1,15 @@
 package io.zookit.pipeline.limits;
 
 /**
- * How fast clients may come: a bucket of tokens that fills over time, from which each connect request takes some. Without enough
- * of them the connection is closed.
+ * The settings of the token bucket that throttles connect requests. Each request takes tokens from the bucket, which
+ * refills over time. If there are not enough tokens, the connection is closed.
  *
- * @param tokensMax what the bucket holds, and so how many may come at once; 0: any number
- * @param fillMillis how often tokens are added, above 0
- * @param fillCount how many
- * @param newSessionTokens what a new session takes
- * @param renewedSessionTokens what a session takes that comes back
- * @param refusal by which chance connect requests are refused before that
+ * @param tokensMax the capacity of the bucket, which determines the largest burst, or 0 to disable throttling
+ * @param fillMillis the interval between refills, greater than 0
+ * @param fillCount the number of tokens added per refill
+ * @param newSessionTokens the cost of creating a session
+ * @param renewedSessionTokens the cost of resuming a session
+ * @param refusal the settings for dropping connect requests at random before tokens are taken
  */
 public record ConnectionRate(
         int tokensMax,
@@ -18,6 +18,6 @@ public record ConnectionRate(
         int newSessionTokens,
         int renewedSessionTokens,
         RefusalChance refusal) {
-    /** As many as come. */
+    /** No throttling. */
     public static final ConnectionRate UNLIMITED = new ConnectionRate(0, 1, 1, 1, 1, RefusalChance.NONE);
 }

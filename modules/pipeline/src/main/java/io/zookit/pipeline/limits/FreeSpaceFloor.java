@@ -1,28 +1,30 @@
 package io.zookit.pipeline.limits;
 
 /**
- * How much room the disks have to keep. What must still fit when writes are refused is the next snapshot, because old logs can only go
- * after it, and the transactions that delete. So a floor between two bounds is twice a snapshot: a small volume, or a large one that is
- * nearly full, is written to as long as that is safe.
+ * The minimum free disk space, below which client writes are rejected.
  *
- * @param bytesMin the floor of a server with little data
- * @param bytesMax the floor of a server with much data; 0 for none
+ * <p>The remaining space must hold the transactions that delete data, and the next snapshot, because old logs can be
+ * purged only after it. The floor is therefore twice the size of a snapshot, clamped to two bounds. This keeps a small
+ * or nearly full volume writable for as long as that is safe.
+ *
+ * @param bytesMin the lower bound, which applies to a server with little data
+ * @param bytesMax the upper bound, which applies to a server with much data, or 0 to disable the check
  */
 public record FreeSpaceFloor(long bytesMin, long bytesMax) {
-    /** Nothing looks at the room. */
+    /** Disables the free space check. */
     public static final FreeSpaceFloor NONE = fixed(0);
 
     private static final int SNAPSHOTS = 2;
 
-    /** The same floor for any amount of data. */
+    /** Returns a floor that does not depend on the amount of data. */
     public static FreeSpaceFloor fixed(long bytes) {
         return new FreeSpaceFloor(bytes, bytes);
     }
 
     /**
-     * The floor of a server.
+     * Returns the floor in bytes.
      *
-     * @param snapshotBytes about what a snapshot takes
+     * @param snapshotBytes the estimated size of a snapshot
      */
     public long bytes(long snapshotBytes) {
         long wanted = snapshotBytes > bytesMax / SNAPSHOTS ? bytesMax : SNAPSHOTS * snapshotBytes;

@@ -3,19 +3,20 @@ package io.zookit.pipeline.limits;
 import java.util.Set;
 
 /**
- * The limits of a pipeline beside its rings and connections, and who must have proved what.
+ * The authentication requirement and the limits of a pipeline, other than ring sizes and connection counts.
  *
- * @param requiredSchemes a client's request is refused until it has an identity of one of these schemes; empty: every client is served
- *     ({@code enforce.auth.schemes})
- * @param enforceQuota whether a write above a hard quota fails
- * @param largeRequestBytes from which length on a request counts against the bytes in flight
- * @param waitMillisMax how long a request may have waited when its turn comes, 0 for any time ({@code throttled_op_wait_time})
- * @param staleness which requests are dropped because no client waits for them ({@code request_throttle_drop_stale})
- * @param watchesPerConnection watches of one connection, 0 for any number
- * @param ephemeralsPerSession ephemeral znodes of one session, 0 for any number
- * @param freeSpace room below which writes of clients are refused
- * @param connections how fast new connections may come
- * @param rates how many requests there may be by path and by user
+ * @param requiredSchemes a client's requests are rejected unless it has an identity of one of these schemes; empty
+ *     to serve all clients ({@code enforce.auth.schemes})
+ * @param enforceQuota whether a write that exceeds a hard quota fails
+ * @param largeRequestBytes the length above which a request counts against the limit for bytes in flight
+ * @param waitMillisMax the longest time that a request may be queued before it is processed, or 0 for no limit
+ *     ({@code throttled_op_wait_time})
+ * @param staleness determines which requests are dropped as stale ({@code request_throttle_drop_stale})
+ * @param watchesPerConnection the maximum number of watches per connection, or 0 for no limit
+ * @param ephemeralsPerSession the maximum number of ephemeral znodes per session, or 0 for no limit
+ * @param freeSpace the free disk space below which client writes are rejected
+ * @param connections the rate limit for connect requests
+ * @param rates the request rate limits per path and per user
  */
 public record Limits(
         Set<String> requiredSchemes,
@@ -28,10 +29,10 @@ public record Limits(
         FreeSpaceFloor freeSpace,
         ConnectionRate connections,
         RateRules rates) {
-    /** Requests up to this length are bounded well enough by the number of slots. */
+    /** The length up to which the number of ring slots is a sufficient bound on the memory of requests. */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 
-    /** No limit at all. */
+    /** Returns a configuration in which all of these limits are disabled. */
     public static Limits none() {
         return new Limits(
                 Set.of(),

@@ -12,11 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which requests are above the limits for their paths and users. A request that is refused counts against no limit, so that clients which try again
- * do not keep themselves out. The superuser is never refused: it may be the one who puts things right. Runs on the owner of the state.
+ * Applies the request rate limits per path and per user. Not thread-safe; used only by the state thread.
+ *
+ * <p>A rejected request does not count against any limit, so clients that retry do not lock themselves out. The
+ * superuser is never rejected, because it may need to repair the problem.
  */
 public final class RateLimits {
-    /** Users that have a rate of their own by the rule for each; the one that was silent longest makes room. */
+    /** The most users tracked under the wildcard rule. The least recently active user is evicted first. */
     static final int USERS_MAX = 10_000;
 
     private final boolean enforced;
@@ -37,7 +39,9 @@ public final class RateLimits {
     private final List<Limited> concerned = new ArrayList<>();
 
     /**
-     * @param report counts and tells what is above a limit
+     * Creates the limiter.
+     *
+     * @param report counts and logs the requests that exceed a limit
      */
     public RateLimits(RateRules rules, UserNames names, RateReport report) {
         this.enforced = rules.enforced();
@@ -56,7 +60,7 @@ public final class RateLimits {
         this.eachUser = each;
     }
 
-    /** A path or a user with its rate. */
+    /** The rate limiter of one path or user. */
     private static final class Limited {
         private final RateRule rule;
         private final String name;
@@ -72,10 +76,10 @@ public final class RateLimits {
     }
 
     /**
-     * Counts a request, and says whether it is to be refused.
+     * Counts a request and returns whether it must be rejected.
      *
-     * @param request one that names no znode, such as a ping, is never above a limit
-     * @param identities of the client
+     * @param request the request body; a request without a path, such as a ping, is never limited
+     * @param identities the client's identities
      */
     public boolean refuses(@Nullable RequestBody request, List<Id> identities, long nowNanos) {
         if (none) {
@@ -142,7 +146,10 @@ public final class RateLimits {
                 && (path.length() == top.length() || top.length() == 1 || path.charAt(top.length()) == '/');
     }
 
-    /** A rule may name any identity, also an address; the one for each user goes by what clients have proved. */
+    /**
+     * Adds the user limits that apply. A named rule can match any identity, including an address. The wildcard rule
+     * applies by authenticated user.
+     */
     private void addUsers(List<Id> identities) {
         if (!users.isEmpty()) {
             for (Id identity : identities) {

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what is above the limits for paths and users, and tells it once a minute: who most of it was for. So the log stays short whatever clients
- * do. Runs on the owner of the state.
+ * Counts the requests that exceed a path or user rate limit, and logs the top offenders at most once a minute, so that
+ * clients cannot flood the log. Not thread-safe; used only by the state thread.
  */
 public final class RateReport {
     private static final Logger LOG = LoggerFactory.getLogger(RateReport.class);
@@ -27,31 +27,33 @@ public final class RateReport {
     private long requests;
     private long beganNanos;
 
-    /** With lines in the log of the server. */
+    /** Creates a report that writes warnings to the server log. */
     public RateReport(LimitBites bites) {
         this(bites, LOG::warn);
     }
 
     /**
-     * @param bites has the counts that monitoring reads
-     * @param log takes lines for the operator
+     * Creates a report with a custom log.
+     *
+     * @param bites the counters that monitoring reads
+     * @param log receives the log lines
      */
     public RateReport(LimitBites bites, Consumer<String> log) {
         this.bites = bites;
         this.log = log;
     }
 
-    /** What requests were above. */
+    /** The key by which violations are grouped. */
     private record Above(RateRule rule, String name, boolean refused) {}
 
-    /** Time goes on. */
+    /** Logs the summary if a minute has passed since the first unreported violation. */
     void turn(long nowNanos) {
         if (requests > 0 && nowNanos - beganNanos >= MINUTE_NANOS) {
             tell();
         }
     }
 
-    /** A request is above a limit. */
+    /** Records a request that exceeds a limit. */
     void above(Limit limit, RateRule rule, String name, boolean refused, long nowNanos) {
         if (requests == 0) {
             beganNanos = nowNanos;

@@ -1,13 +1,14 @@
 package io.zookit.pipeline.limits;
 
 /**
- * How many requests a second there may be for one path with all below it, or of one user.
+ * A request rate limit for one subtree or one user.
  *
- * @param key the line of the configuration that says so
- * @param perSecond how many
- * @param name the path, or the user as {@code scheme:name}; {@code *} for each user that no other rule names
+ * @param key the configuration key that defines the rule
+ * @param perSecond the maximum number of requests per second
+ * @param name the root path of the subtree, or the user as {@code scheme:name}, or {@code *} for each user that has
+ *     no other rule
  */
 public record RateRule(String key, int perSecond, String name) {
-    /** The name that stands for each user by itself. */
+    /** The wildcard name, which applies the limit to each user separately. */
     public static final String EACH = "*";
 }

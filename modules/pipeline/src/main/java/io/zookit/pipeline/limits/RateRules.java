@@ -3,17 +3,17 @@ package io.zookit.pipeline.limits;
 import java.util.List;
 
 /**
- * The limits for requests by path and by user.
+ * The request rate limits per path and per user.
  *
- * @param paths for paths
- * @param users for users
- * @param enforced whether requests above them are refused; otherwise they are only counted and told of in the log
+ * @param paths the rules for paths
+ * @param users the rules for users
+ * @param enforced whether requests above a limit are rejected; otherwise they are only counted and logged
  */
 public record RateRules(List<RateRule> paths, List<RateRule> users, boolean enforced) {
-    /** No limit. */
+    /** No rate limits. */
     public static final RateRules NONE = new RateRules(List.of(), List.of(), false);
 
-    /** Whether there is any. */
+    /** Returns whether there are no rules. */
     public boolean isEmpty() {
         return paths.isEmpty() && users.isEmpty();
     }

@@ -1,18 +1,20 @@
 package io.zookit.pipeline.limits;
 
 /**
- * By which chance a connect request is refused before tokens are asked for. Without it the tokens that come go to the client that comes first
- * after them, and one that is always late gets none; with it each is as likely to be refused.
+ * The settings for dropping connect requests at random before they take tokens. Without random drops, new tokens go to
+ * the first client that arrives after a refill, and a client that is always late never gets any. With them, all clients
+ * are equally likely to be rejected.
  *
- * @param freezeMillis how long the chance stays as it is before it changes again; {@link #OFF} for no such chance
- * @param increase by how much it rises when the bucket is found empty, from 0 to 1
- * @param decrease by how much it falls when the bucket is found full enough, from 0 to 1
- * @param missingRatio which part of the bucket may be missing for that, from 0 to 1
+ * @param freezeMillis the minimum time between changes of the drop probability, or {@link #OFF} to disable random
+ *     drops
+ * @param increase the amount added to the probability when the bucket is empty, from 0 to 1
+ * @param decrease the amount subtracted from the probability when the bucket is full enough, from 0 to 1
+ * @param missingRatio the fraction of its capacity that the bucket may lack and still be full enough, from 0 to 1
  */
 public record RefusalChance(int freezeMillis, double increase, double decrease, double missingRatio) {
-    /** No refusal by chance. */
+    /** The value of {@code freezeMillis} that disables random drops. */
     public static final int OFF = -1;
 
-    /** No client is refused by chance. */
+    /** No random drops. */
     public static final RefusalChance NONE = new RefusalChance(OFF, 0, 0, 0);
 }

@@ -2,7 +2,10 @@ package io.zookit.pipeline.limits;
 
 import java.util.random.RandomGenerator;
 
-/** A {@link RefusalChance} as it is right now. Belongs to the owner of the state. */
+/**
+ * Drops connect requests at random and adjusts the drop probability according to a {@link RefusalChance}. Not
+ * thread-safe; used only by the state thread.
+ */
 final class RefusalDice {
     private final RefusalChance rule;
     private final int tokensMax;
@@ -13,7 +16,9 @@ final class RefusalDice {
     private boolean began;
 
     /**
-     * @param tokensMax what the bucket holds
+     * Creates a sampler whose drop probability starts at 0.
+     *
+     * @param tokensMax the capacity of the token bucket
      */
     RefusalDice(RefusalChance rule, int tokensMax, RandomGenerator random) {
         this.rule = rule;
@@ -23,9 +28,9 @@ final class RefusalDice {
     }
 
     /**
-     * Whether a connect request is refused.
+     * Returns whether to drop a connect request.
      *
-     * @param tokens what is in the bucket
+     * @param tokens the number of tokens in the bucket
      */
     boolean refuses(long tokens, long nowMillis) {
         if (rule.freezeMillis() == RefusalChance.OFF) {

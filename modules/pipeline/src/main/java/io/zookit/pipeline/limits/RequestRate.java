@@ -1,30 +1,32 @@
 package io.zookit.pipeline.limits;
 
 /**
- * Lets so many requests a second through, and as many at once as one second has: the generic cell rate algorithm, which needs one number where a
- * bucket of tokens needs two.
+ * A rate limiter that allows bursts of up to one second's worth of requests. It uses the generic cell rate algorithm,
+ * which stores one number where a token bucket stores two.
  */
 final class RequestRate {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private final long intervalNanos;
     private boolean began;
-    /** When a request would have come if all had come evenly. */
+    /** The theoretical arrival time: when the next request would arrive if all were evenly spaced. */
     private long evenNanos;
 
     /**
-     * @param perSecond at least 1
+     * Creates a limiter.
+     *
+     * @param perSecond the allowed number of requests per second, at least 1
      */
     RequestRate(int perSecond) {
         this.intervalNanos = Math.max(1, NANOS_PER_SECOND / perSecond);
     }
 
-    /** Whether another request is within the rate. */
+    /** Returns whether another request is within the limit. */
     boolean allows(long nowNanos) {
         return !began || evenNanos - nowNanos <= NANOS_PER_SECOND - intervalNanos;
     }
 
-    /** Counts a request that is let through. */
+    /** Counts an admitted request. */
     void take(long nowNanos) {
         evenNanos = (began && evenNanos - nowNanos > 0 ? evenNanos : nowNanos) + intervalNanos;
         began = true;

@@ -1,18 +1,20 @@
 package io.zookit.pipeline.limits;
 
 /**
- * Which requests no client waits for any more. Such a one is dropped when its turn comes, the connection is closed, and what else had come
- * from it is dropped too, so that nothing is carried out after something that was not. A closeSession is never stale: it frees what the
- * session holds.
+ * Defines which requests are stale, meaning that no client is waiting for the response.
  *
- * @param ofGoneConnections those whose connection is gone
- * @param afterSessionTimeout those that have waited longer than the timeout of their session
+ * <p>When a stale request is about to be processed, it is dropped and its connection is closed. All later requests of
+ * that connection are dropped too, so that none executes after a predecessor that did not. A closeSession request is
+ * never stale, because it frees the session's resources.
+ *
+ * @param ofGoneConnections whether requests of closed connections are stale
+ * @param afterSessionTimeout whether requests that were queued for longer than the session timeout are stale
  */
 public record Staleness(boolean ofGoneConnections, boolean afterSessionTimeout) {
-    /** Every request is carried out, whether or not its client waits for it. */
+    /** No request is stale. */
     public static final Staleness NONE = new Staleness(false, false);
 
-    /** Whether any request is dropped at all. */
+    /** Returns whether any request can be stale. */
     public boolean drops() {
         return ofGoneConnections || afterSessionTimeout;
     }

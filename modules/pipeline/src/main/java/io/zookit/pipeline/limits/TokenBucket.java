@@ -2,7 +2,7 @@ package io.zookit.pipeline.limits;
 
 import java.util.random.RandomGenerator;
 
-/** The bucket of a {@link ConnectionRate}. Belongs to the owner of the state. */
+/** The token bucket configured by a {@link ConnectionRate}. Not thread-safe; used only by the state thread. */
 public final class TokenBucket {
     private final ConnectionRate rate;
     private final RefusalDice dice;
@@ -11,7 +11,9 @@ public final class TokenBucket {
     private boolean began;
 
     /**
-     * @param random is asked only when there is a refusal by chance
+     * Creates a full bucket.
+     *
+     * @param random used only if random drops are enabled
      */
     public TokenBucket(ConnectionRate rate, RandomGenerator random) {
         this.rate = rate;
@@ -20,10 +22,10 @@ public final class TokenBucket {
     }
 
     /**
-     * Takes tokens for a connect request.
+     * Takes the tokens for a connect request.
      *
-     * @param renewed whether it asks for a session that exists
-     * @return false when there are too few, or chance is against it; then none is taken
+     * @param renewed whether the request resumes an existing session
+     * @return false, without taking tokens, if there are too few or the request is dropped at random
      */
     public boolean take(boolean renewed, long nowMillis) {
         if (rate.tokensMax() == 0) {
@@ -41,7 +43,7 @@ public final class TokenBucket {
         return true;
     }
 
-    /** How likely chance is against a connect request at the moment. */
+    /** Returns the current probability that a connect request is dropped at random. */
     public double refusalChance() {
         return dice.chance();
     }
@@ -53,7 +55,7 @@ public final class TokenBucket {
         }
         long fills = (nowMillis - filledMillis) / rate.fillMillis();
         filledMillis += fills * rate.fillMillis();
-        // More fills than that overflow any bucket, and could overflow the product.
+        // More refills than this would exceed the capacity anyway, and could overflow the multiplication.
         long useful = Math.min(fills, rate.tokensMax());
         tokens = Math.min(rate.tokensMax(), tokens + useful * rate.fillCount());
     }

@@ -1,6 +1,6 @@
 /**
- * What clients may not have too much of: {@link io.zookit.pipeline.limits.Limits} has the values, the other classes decide, and
- * {@link io.zookit.monitoring.LimitBites} counts what was refused.
+ * Limits on client load. {@link io.zookit.pipeline.limits.Limits} holds the configured values, the other classes
+ * enforce them, and {@link io.zookit.monitoring.LimitBites} counts the violations.
  */
 @NullMarked
 package io.zookit.pipeline.limits;

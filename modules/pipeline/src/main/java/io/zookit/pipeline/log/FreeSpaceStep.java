@@ -7,14 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks now and then how much room the storage has left. Below a floor, writes of clients are refused before the disk is full: then
- * nothing is lost, reads go on, and there is still room for deletions and the ends of sessions. What a snapshot is still going to
- * take counts as taken. Runs on the owner of the state.
+ * Monitors the free disk space of the storage. When it falls below a floor, client writes are rejected before the disk
+ * fills up. No data is lost, reads continue, and there is still space for deletions and for closing sessions. The space
+ * that a snapshot in progress still needs is treated as used.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class FreeSpaceStep {
     private static final Logger LOG = LoggerFactory.getLogger(FreeSpaceStep.class);
     private static final long INTERVAL_MILLIS = 1_000;
-    /** A log that has grown by this part of the floor is a reason to look before the interval is over. */
+    /** The disk is checked before the interval ends if the log has grown by the floor divided by this number. */
     private static final int LOOKS_PER_FLOOR = 8;
 
     private final Storage storage;
@@ -31,9 +33,11 @@ public final class FreeSpaceStep {
     private boolean snapshotPutOff;
 
     /**
-     * @param logged how much has gone to the log
-     * @param floor room that has to be left
-     * @param snapshotBytes says about what a snapshot would take
+     * Creates the monitor.
+     *
+     * @param logged counts the bytes written to the transaction log
+     * @param floor the space that must remain free
+     * @param snapshotBytes estimates the size of a snapshot
      */
     public FreeSpaceStep(Storage storage, Logged logged, FreeSpaceFloor floor, LongSupplier snapshotBytes) {
         this.storage = storage;
@@ -43,7 +47,7 @@ public final class FreeSpaceStep {
         this.floorBytes = floor.bytesMax();
     }
 
-    /** A turn begins: its writes are judged by what is known now. */
+    /** Measures the free space at the start of a cycle, if a check is due. */
     public void turnBegins(long nowMillis) {
         if (floor.bytesMax() == 0 || (nowMillis < nextLookMillis && logged.bytes() < loggedBytesNextLook)) {
             return;
@@ -68,11 +72,12 @@ public final class FreeSpaceStep {
     }
 
     /**
-     * Whether a snapshot may be written. It must not bring on the floor; but below it, it may take up half of what is left of the
-     * floor, because old logs and snapshots can only go after a new one. If it may not, the log still holds everything, and the
-     * snapshot is due again as soon as there is room.
+     * Returns whether there is enough space to write a snapshot. Normally a snapshot must not push the free space below
+     * the floor. If free space is already below it, the snapshot may use all but half of the floor, because old logs
+     * and snapshots can be purged only after a new snapshot. A postponed snapshot loses no data, since the log is
+     * complete, and it is taken as soon as there is space.
      *
-     * @param snapshotBytes about what it takes
+     * @param snapshotBytes the estimated size of the snapshot
      */
     public boolean hasRoomFor(long snapshotBytes) {
         boolean fits = floorBytes == 0 || usableBytes - (low ? floorBytes / 2 : floorBytes) >= snapshotBytes;
@@ -90,25 +95,28 @@ public final class FreeSpaceStep {
     }
 
     /**
-     * Keeps room for a snapshot that is being written.
+     * Reserves space for the snapshot in progress.
      *
-     * @param bytes about what it is still going to take, 0 when it is over
+     * @param bytes the estimated space that it still needs, or 0 when it has ended
      */
     public void reserve(long bytes) {
         reservedBytes = bytes;
     }
 
-    /** How many bytes may still be written before writes are refused; {@link Long#MAX_VALUE} when nothing looks at the room. */
+    /**
+     * Returns the bytes that can be written before writes are rejected, or {@link Long#MAX_VALUE} if the check is
+     * disabled.
+     */
     public long bytesBeforeFloor() {
         return floor.bytesMax() == 0 ? Long.MAX_VALUE : Math.max(0, roomByNow() - floorBytes);
     }
 
-    /** Whether writes of clients are to be refused. */
+    /** Returns whether client writes must be rejected. */
     public boolean isLow() {
         return low || (logged.bytes() >= loggedBytesNextLook && roomByNow() < floorBytes);
     }
 
-    /** A lower bound of the room, when a single turn has written much since the last look. */
+    /** Estimates a lower bound of the free space, since one cycle can log much data after the last measurement. */
     private long roomByNow() {
         return usableBytes - reservedBytes - (logged.bytes() - loggedBytes);
     }

@@ -2,7 +2,10 @@ package io.zookit.pipeline.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** A slot of the log ring: one transaction on its way to the disk, or work to be done when those before it are there. */
+/**
+ * A slot of the log ring. It holds either a transaction to append, or a task to run once all earlier transactions are
+ * durable.
+ */
 public final class LogEvent {
     private long zxid;
     private int offset;
@@ -10,13 +13,13 @@ public final class LogEvent {
     private byte @Nullable [] record;
     private @Nullable Runnable work;
 
-    /** A record with an array of its own. */
+    /** Stores a record that has its own array. */
     void set(long zxid, byte[] record) {
         set(zxid, 0, record.length);
         this.record = record;
     }
 
-    /** A record in the {@link RecordRing}. */
+    /** Stores the position of a record in the {@link RecordRing}. */
     void set(long zxid, int offset, int length) {
         this.zxid = zxid;
         this.offset = offset;
@@ -27,7 +30,7 @@ public final class LogEvent {
         work = piece;
     }
 
-    /** Takes over a transaction from where it was collected. */
+    /** Moves a transaction from a staging entry into this slot. */
     void take(LogEvent collected) {
         zxid = collected.zxid;
         offset = collected.offset;
@@ -40,22 +43,22 @@ public final class LogEvent {
         return zxid;
     }
 
-    /** The array of the record; {@code null} when it lies in the {@link RecordRing}. */
+    /** Returns the record's own array, or {@code null} if the record is in the {@link RecordRing}. */
     byte @Nullable [] record() {
         return record;
     }
 
-    /** Where the record begins in its array. */
+    /** Returns the offset of the record in its array. */
     int offset() {
         return offset;
     }
 
-    /** Bytes of the record. */
+    /** Returns the length of the record in bytes. */
     int length() {
         return length;
     }
 
-    /** What to do; {@code null} when the slot holds a transaction. */
+    /** Returns the task, or {@code null} if the slot holds a transaction. */
     @Nullable
     Runnable work() {
         return work;

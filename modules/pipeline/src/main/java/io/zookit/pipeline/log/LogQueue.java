@@ -7,17 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The way into the log ring. A server alone collects records as it proposes them and puts them into slots together at the end of
- * the turn, so that the log thread is woken once and finds them as one batch. Slots taken earlier would wake it for nothing, and it would
- * look at them again and again until they are filled. In an ensemble the consensus puts in one after the
- * other, as its links bring them,
- * and wakes the log thread at the end of its round. Each way has one thread at a time, and a server uses one of them.
+ * The producer side of the log ring. A server uses it in one of two modes, each with one producer thread at a time.
  *
- * <p>The owner of the state never waits for a slot: credits see to it that there is one. The consensus thread waits, until there is
- * room or the server ends. Neither waits inside the ring, where a log thread that has failed would let it wait for ever.
+ * <p>A standalone server stages records as it proposes them and publishes them together at the end of the cycle. The
+ * log thread is then woken once and sees one batch. Claiming the slots earlier would wake it needlessly and make it
+ * spin until they are published.
+ *
+ * <p>In an ensemble, the consensus publishes records one by one as they arrive from its peers, and wakes the log thread
+ * at the end of its cycle.
+ *
+ * <p>The state thread never waits for a slot, because proposal credits guarantee that one is free. The consensus thread
+ * waits until a slot is free or the server stops. Neither blocks inside the Disruptor, where it would wait forever if
+ * the log thread had failed.
  */
 public final class LogQueue {
-    /** Slots beyond the credits: a request that makes a local session global takes two transactions. */
+    /** Slots in addition to the credits, because a request that upgrades a local session needs two transactions. */
     public static final int SPARE_SLOTS = 2;
 
     private static final long NOTHING = -1;
@@ -26,18 +30,20 @@ public final class LogQueue {
     private final LogWait wait;
     private final RecordRing records;
     private final Runnable pause;
-    /** What is collected, and behind it entries to be used again. */
+    /** The staged records, followed by cleared entries that are kept for reuse. */
     private final List<LogEvent> collected = new ArrayList<>();
 
     private int size;
-    /** Whether records were published that the log thread was not woken for. */
+    /** Whether records were published without waking the log thread. */
     private volatile boolean unannounced;
 
     private volatile boolean ended;
 
     /**
-     * @param wait the strategy that the ring was made with
-     * @param pause lets the log thread go on for a moment
+     * Creates the queue.
+     *
+     * @param wait the wait strategy of the ring
+     * @param pause waits briefly so that the log thread can proceed
      */
     public LogQueue(RingBuffer<LogEvent> ring, LogWait wait, RecordRing records, Runnable pause) {
         this.ring = ring;
@@ -46,12 +52,12 @@ public final class LogQueue {
         this.pause = pause;
     }
 
-    /** Adds a record. There is room: credits have seen to it. */
+    /** Stages a record. Proposal credits guarantee that the ring has a slot for it. */
     public void add(long zxid, byte[] record) {
         next().set(zxid, record);
     }
 
-    /** Adds a record that lies in the {@link RecordRing}, where it stays until the log thread has taken it. */
+    /** Stages a record that is in the {@link RecordRing}, where it stays until the log thread has appended it. */
     public void add(long zxid, byte[] bytes, int offset, int length) {
         Check.state(bytes == records.bytes(), "what is logged is not what was proposed");
         records.keep(offset + length);
@@ -68,14 +74,14 @@ public final class LogQueue {
         return collected.get(size++);
     }
 
-    /** Whether there is a slot. */
+    /** Returns whether the ring has a free slot. */
     public boolean hasRoom() {
         return ring.hasAvailableCapacity(1);
     }
 
     /**
-     * Adds a record and publishes it; waits while there is no room. When the server ends, the record is dropped. A log thread that sleeps finds
-     * it after {@link #announce}.
+     * Publishes a record immediately, waiting for a free slot if necessary. The record is dropped if the server is
+     * stopping. An idle log thread is not woken until {@link #announce} is called.
      */
     public void addAtOnce(long zxid, byte[] record) {
         long sequence = awaitNext();
@@ -88,7 +94,7 @@ public final class LogQueue {
         }
     }
 
-    /** Wakes the log thread for the records that were added at once. Any thread. */
+    /** Wakes the log thread if records were published without waking it. Thread-safe. */
     public void announce() {
         if (unannounced) {
             unannounced = false;
@@ -97,8 +103,8 @@ public final class LogQueue {
     }
 
     /**
-     * Adds work for the log thread, to be done when everything before it is durable; waits while there is no room. When the server
-     * ends, the work is dropped.
+     * Publishes a task that the log thread runs once all earlier records are durable, waiting for a free slot if
+     * necessary. The task is dropped if the server is stopping.
      */
     public void addAtOnce(Runnable work) {
         long sequence = awaitNext();
@@ -128,12 +134,15 @@ public final class LogQueue {
         }
     }
 
-    /** The server ends, or its log thread has: nothing more is taken in, and no thread waits for room. Any thread. */
+    /**
+     * Makes producers drop their entries instead of waiting for a slot. Called when the server or its log thread stops.
+     * Thread-safe.
+     */
     public void end() {
         ended = true;
     }
 
-    /** Publishes what was added. */
+    /** Publishes the staged records. */
     public void publish() {
         announce();
         if (size > 0) {

@@ -10,16 +10,17 @@ import io.zookit.spi.storage.TransactionLog;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * LOG: appends what the Disruptor hands over as one batch, makes it durable by one sync, and only then tells the consensus. Work
- * that has to happen between two transactions ends a batch. Runs on the log thread.
+ * The LOG stage. Appends each Disruptor batch to the transaction log, makes it durable with one sync, and only then
+ * notifies the consensus. A task between two transactions ends the batch. Runs on the log thread.
  *
- * <p>The slots of a sync are free before the consensus hears of it. Otherwise a batch of several syncs would keep its slots to its end,
- * while what it has made durable is applied and new transactions come.
+ * <p>The slots of synced transactions are released before the consensus is notified. Otherwise a Disruptor batch that
+ * spans several syncs would hold its slots until it ends, while its durable transactions are applied and their credits
+ * admit new ones.
  *
- * <p>An exception ends the server (see {@link Fatal}): after a failed write nothing may be acknowledged.
+ * <p>An exception stops the server (see {@link Fatal}), because nothing may be acknowledged after a failed write.
  */
 public final class LogStage implements EventHandler<LogEvent> {
-    /** A batch is synced early when it has grown to this: bounds what a reply waits for. */
+    /** A batch that reaches this size is synced early, to bound response latency. */
     private static final int BATCH_BYTES_MAX = 4 << 20;
 
     private final TransactionLog log;
@@ -42,12 +43,12 @@ public final class LogStage implements EventHandler<LogEvent> {
         this.records = records;
     }
 
-    /** Has the log start a new file after the current batch, so that old ones can go as a whole. Any thread. */
+    /** Requests a new log file after the next sync, so that old files can be purged whole. Thread-safe. */
     public void requestRoll() {
         rollRequested.set(true);
     }
 
-    /** Says up to where slots may be filled again. */
+    /** Receives the Disruptor sequence through which this handler releases slots before a batch ends. */
     @Override
     public void setSequenceCallback(Sequence callback) {
         taken = callback;

@@ -10,23 +10,27 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the log thread waits for its ring: parked, so that a producer takes no lock. A producer with several records can publish them quietly and
- * wake the log thread after the last one. Woken for the first one, the log thread would spend a whole sync on it.
+ * The wait strategy of the log ring. It parks the log thread, so producers need no lock. A producer can publish several
+ * records without a signal and wake the log thread after the last one. If woken for the first record, the log thread
+ * would spend a whole sync on it.
  */
 public final class LogWait implements WaitStrategy {
-    /** The log thread while it sleeps, or is about to. */
+    /** The log thread while it is parked or about to park. */
     private final AtomicReference<@Nullable Thread> sleeper = new AtomicReference<>();
-    /** The thread that is in {@link #publishQuietly}. Each thread compares it with itself alone, so that it sees what it has written. */
+    /**
+     * The thread that is in {@link #publishQuietly}. Need not be volatile, because each thread only compares it with
+     * itself and always sees its own writes.
+     */
     private @Nullable Thread quiet;
 
-    /** For one ring with one reader. */
+    /** Creates a strategy for one ring with one consumer. */
     public LogWait() {}
 
     @Override
     public long waitFor(long sequence, Sequence cursor, Sequence dependent, SequenceBarrier barrier)
             throws AlertException, InterruptedException {
         while (cursor.get() < sequence) {
-            // Before the last look: a thread that publishes or halts after that look finds the sleeper.
+            // Set before the final check, so that a thread that publishes or halts after the check wakes this one.
             sleeper.set(Thread.currentThread());
             barrier.checkAlert();
             if (cursor.get() < sequence) {
@@ -47,7 +51,7 @@ public final class LogWait implements WaitStrategy {
         }
     }
 
-    /** Publishes a slot, and lets the log thread sleep on. One thread at a time. */
+    /** Publishes a slot without waking the log thread. Call from one thread at a time. */
     void publishQuietly(Sequenced ring, long sequence) {
         quiet = Thread.currentThread();
         ring.publish(sequence);

@@ -1,13 +1,18 @@
 package io.zookit.pipeline.log;
 
-/** How much was logged since the snapshot the server began with: what a restart would replay. Kept by the owner of the state. */
+/**
+ * Counts the transactions and bytes logged since the snapshot from which the server recovered. Not thread-safe; used
+ * only by the state thread.
+ */
 public final class Logged {
     private long transactions;
     private long bytes;
 
     /**
-     * @param transactions replayed from the log at the start
-     * @param bytes of these transactions
+     * Creates a counter that starts with the transactions replayed at startup.
+     *
+     * @param transactions the number of replayed transactions
+     * @param bytes their total size
      */
     public Logged(long transactions, long bytes) {
         this.transactions = transactions;

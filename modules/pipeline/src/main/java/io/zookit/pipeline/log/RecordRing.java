@@ -3,41 +3,42 @@ package io.zookit.pipeline.log;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Records on their way from the owner of the state to the log thread, one behind the other in one array that is gone round and round:
- * it stays in the processor's cache, and nothing is left behind for the collector. A record that finds no room gets an array of its
- * own.
+ * A circular byte buffer that passes log records from the state thread to the log thread. The array is reused, so it
+ * stays in the CPU cache and produces no garbage. A record that does not fit gets its own array.
  *
- * <p>The owner alone puts records in, the log thread alone takes them out, in the same order.
+ * <p>Only the state thread adds records, and only the log thread releases them, in the same order.
  */
 public final class RecordRing {
-    /** With the header of the array one mebibyte, which the collector never moves. */
+    /** The default size: 1 MiB including the array header, so that the garbage collector does not move the array. */
     public static final int BYTES = (1 << 20) - 64;
 
     private static final int NO_ROOM = -1;
 
     private final byte[] bytes;
-    /** Where the last record that is kept ends. The owner's. */
+    /** The end of the newest record. Used only by the state thread. */
     private int head;
 
-    /** Where the last record that was released ends. When that is {@link #head}, there is none left. */
+    /** The end of the record released last. The buffer is empty when this equals {@link #head}. */
     private final AtomicInteger tail = new AtomicInteger();
 
     /**
-     * @param size bytes of the array; with 0 there is never room, for a consensus that needs each record in an array of its own
+     * Creates a buffer.
+     *
+     * @param size the capacity in bytes, or 0 if the consensus needs each record in its own array
      */
     public RecordRing(int size) {
         bytes = new byte[size];
     }
 
-    /** The array. */
+    /** Returns the backing array. */
     public byte[] bytes() {
         return bytes;
     }
 
     /**
-     * Where a record of so many bytes may be put; nothing is taken until it is kept.
+     * Finds space for a record of the given length. The space is not claimed until {@link #keep} is called.
      *
-     * @return the offset, -1 when there is no room
+     * @return the offset, or -1 if the record does not fit
      */
     public int room(int length) {
         int released = tail.getAcquire();
@@ -51,18 +52,18 @@ public final class RecordRing {
     }
 
     /**
-     * Keeps the record that was put where there was room.
+     * Claims the space of the record that was written at the offset returned by {@link #room}.
      *
-     * @param end where it ends
+     * @param end the offset just past the record
      */
     void keep(int end) {
         head = end;
     }
 
     /**
-     * The oldest record that was kept may be written over.
+     * Releases the oldest record, so that it can be overwritten.
      *
-     * @param end where it ends
+     * @param end the offset just past the record
      */
     void release(int end) {
         tail.setRelease(end);

@@ -1,6 +1,6 @@
 /**
- * The way of a transaction to the disk: {@link io.zookit.pipeline.log.LogQueue} is the ring, and {@link io.zookit.pipeline.log.LogStage} the
- * log thread at its end, which appends a batch and syncs once.
+ * The path of a transaction to the disk. {@link io.zookit.pipeline.log.LogQueue} publishes records to the log ring, and
+ * {@link io.zookit.pipeline.log.LogStage} appends them on the log thread, with one sync per batch.
  */
 @NullMarked
 package io.zookit.pipeline.log;

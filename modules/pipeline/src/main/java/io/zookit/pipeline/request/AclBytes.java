@@ -5,11 +5,11 @@ import io.zookit.model.Txn;
 import java.util.List;
 
 /**
- * What the access lists of a transaction take in the log. An entry {@code auth} of a request becomes all identities of its client, so this
- * is the only part of a transaction that can be much larger than the request.
+ * Estimates the size of a transaction's ACLs in the log. An {@code auth} entry in a request expands to all identities
+ * of the client, so ACLs are the only part of a transaction that can be much larger than the request.
  */
 final class AclBytes {
-    /** Permissions and two lengths. */
+    /** The fixed size of an entry: the permissions and two string lengths. */
     private static final int ENTRY_BYTES = 12;
 
     private AclBytes() {}

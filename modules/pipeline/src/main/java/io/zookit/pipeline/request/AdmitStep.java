@@ -20,8 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a request is carried out at all: whether its client has proved enough, whether its client still waits for it, whether it has
- * waited too long, and whether there is room for what it writes. What is refused here becomes no transaction. Runs on the owner of the state.
+ * Admission control. Rejects a request if its client has not authenticated as required, if it is stale or was queued
+ * for too long, if it needs disk space that is not available, or if it exceeds a rate limit. A request rejected here
+ * creates no transaction.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class AdmitStep {
     private final Set<String> requiredSchemes;
@@ -35,7 +38,9 @@ public final class AdmitStep {
     private final ReplyStage replies;
 
     /**
-     * @param hasOthers whether clients can write at another server
+     * Creates the admission control.
+     *
+     * @param hasOthers whether the server is in an ensemble, so that clients can write through another server
      */
     public AdmitStep(
             Limits limits,
@@ -57,10 +62,10 @@ public final class AdmitStep {
     }
 
     /**
-     * Looks at a request before anything else does.
+     * Checks a request before it is executed.
      *
-     * @param nowNanos when the turn began
-     * @return the request, or a refusal in its place; {@code null} when its connection is closed instead of an answer
+     * @param nowNanos the start time of the current cycle
+     * @return the request, or a replacement that returns an error, or {@code null} if the connection was closed
      */
     @Nullable
     public Request admit(ClientConnection connection, Request request, long nowNanos) {
@@ -89,7 +94,7 @@ public final class AdmitStep {
                 : request;
     }
 
-    /** Whether a client still has to prove who it is before it may ask for something. */
+    /** Returns whether the client lacks an identity of a required scheme. */
     private boolean needsProof(ClientConnection connection) {
         if (requiredSchemes.isEmpty()) {
             return false;
@@ -102,7 +107,7 @@ public final class AdmitStep {
         return true;
     }
 
-    /** The reply to a client that must prove who it is first carries no zxid, and the connection is closed (client protocol, auth). */
+    /** Rejects an unauthenticated client as ZooKeeper does: responds with zxid 0 and closes the connection. */
     private void turnAway(ClientConnection connection, Request request) {
         listener.bit(
                 Limit.PROOF,
@@ -112,7 +117,7 @@ public final class AdmitStep {
         replies.close(connection);
     }
 
-    /** Whether no client waits for a request any more. */
+    /** Returns whether the client is no longer waiting for the response. */
     private boolean isStale(ClientConnection connection, Request request, long nowNanos) {
         if (request.code() == OpCode.CLOSE_SESSION) {
             return false;
@@ -126,7 +131,7 @@ public final class AdmitStep {
                 && nowNanos - request.receivedNanos() > TimeUnit.MILLISECONDS.toNanos(session.timeoutMillis());
     }
 
-    /** What else the connection brings is not taken up either, so that the order stays. */
+    /** Drops a stale request and all later requests of its connection, to preserve their order. */
     private void drop(ClientConnection connection) {
         listener.bit(
                 Limit.STALE,
@@ -137,10 +142,14 @@ public final class AdmitStep {
     }
 
     /**
-     * Every client library knows OPERATION_TIMEOUT, and tries again or tells its user; Curator and kazoo do the former by themselves.
-     * THROTTLED_OP is not known to kazoo, whose connection thread dies of it. An error leaves reads and watches in peace, which a closed
-     * connection does not. But a client looks for another member, which may have room, only when its connection is closed. A local session
-     * would not survive that.
+     * Returns the rejection for a write when disk space is low.
+     *
+     * <p>The error is OPERATION_TIMEOUT, because every client library supports it and either retries, as Curator and
+     * kazoo do, or reports it to the application. THROTTLED_OP would crash the connection thread of kazoo.
+     *
+     * <p>An error alone does not disturb reads and watches. However, a client moves to another server, which may have
+     * space, only when its connection is closed. The connection is therefore also closed in an ensemble, unless the
+     * session is local and would not survive the move.
      */
     private Refusal noRoom(ClientConnection connection, OpCode code) {
         Session<ClientConnection> session = connection.session();
@@ -150,7 +159,7 @@ public final class AdmitStep {
                 : new Refusal(code, ErrorCode.OPERATION_TIMEOUT);
     }
 
-    /** A ping keeps a session alive, and its end frees what it holds: both help against what throttling is for. */
+    /** Exempts pings, which keep a session alive, and closeSession, which frees resources. Both reduce load. */
     private static boolean mayBeDropped(Request request) {
         return request.code() != OpCode.PING && request.code() != OpCode.CLOSE_SESSION;
     }

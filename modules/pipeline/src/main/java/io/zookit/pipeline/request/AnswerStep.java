@@ -32,8 +32,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests in the order of their connection: what comes while nothing is unanswered is answered at once, anything else
- * waits behind it. The part of APPLY and PREPARE that decides when REPLY may speak. Runs on the owner of the state.
+ * Sends responses in the request order of each connection. A request gets an immediate response if no earlier request
+ * of its connection is pending; otherwise it is queued. The PREPARE and APPLY stages use this class to decide when the
+ * REPLY stage may write a response.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class AnswerStep {
     private final ReplicaState state;
@@ -67,25 +70,25 @@ public final class AnswerStep {
         this.usage = usage;
     }
 
-    /** A turn begins; latencies of its replies end at this time. */
+    /** Records the start of a cycle. The latencies of the cycle's responses are measured up to this time. */
     public void turnBegins(long nanos) {
         nowNanos = nanos;
     }
 
-    /** Who asks for what. */
+    /** Returns the samples of load by path, client and user. */
     public UsageSamples usage() {
         return usage;
     }
 
-    /** When the turn began. */
+    /** Returns the start time of the current cycle. */
     public long turnNanos() {
         return nowNanos;
     }
 
     /**
-     * Answers a request that changes nothing, or has it wait.
+     * Responds to a read, or queues it if it has to wait.
      *
-     * @param readyZxid what must have been applied first
+     * @param readyZxid the zxid that must be applied before the response
      */
     public void answerOrWait(ClientConnection connection, Request request, long readyZxid) {
         if (connection.waitingCount() == 0 && readyZxid <= state.tree().lastZxid()) {
@@ -95,7 +98,8 @@ public final class AnswerStep {
         InFlight waiting = InFlight.read(connection, request, readyZxid);
         long expected = expectedBytes(connection, request);
         if (expected > UnreadAnswers.LARGE_BYTES) {
-            // Once a write stands behind it, it has to be answered before that is applied, however much is unread then.
+            // Reserve memory now: if a write follows, this read must complete before that write is applied, however
+            // much output is unread at that time.
             waiting.promisedBytes(expected);
             replies.unread().promise(connection, expected);
         }
@@ -107,8 +111,8 @@ public final class AnswerStep {
     }
 
     /**
-     * About how many bytes the answer to a request would have; 0 for a short one. An answer that reads many znodes can become long by what the
-     * same client has just written.
+     * Estimates the size of a response in bytes; 0 means that it is small. The estimate for a multiRead includes the
+     * data that the client's pending writes may add.
      */
     long expectedBytes(ClientConnection connection, Request request) {
         if (!(request instanceof ReadRequest<?> read)) {
@@ -121,7 +125,7 @@ public final class AnswerStep {
                 : now;
     }
 
-    /** What the writes of a client that are in flight may add to each znode that it reads after them. */
+    /** Returns the bytes that a client's pending writes may add to each znode that it reads after them. */
     private static long writtenBefore(ClientConnection connection) {
         long bytes = 0;
         for (InFlight before : connection.waiting()) {
@@ -136,7 +140,7 @@ public final class AnswerStep {
         return new ReadContext(state.tree(), state.watches(), access, connection, limits);
     }
 
-    /** Something of this connection has become ready: answers what stands at the front and may go. */
+    /** Responds to the requests at the head of a connection's queue that are ready. */
     public void release(ClientConnection connection) {
         ArrayDeque<InFlight> waiting = connection.waiting();
         InFlight first;
@@ -189,7 +193,7 @@ public final class AnswerStep {
         release(connection);
     }
 
-    /** Lets requests go that waited for a zxid and not for a reply of their own connection. */
+    /** Releases the requests that were waiting for a zxid that has now been applied. */
     public void releaseBarriers() {
         InFlight first;
         while ((first = barriers.peek()) != null
@@ -199,7 +203,7 @@ public final class AnswerStep {
         }
     }
 
-    /** Some of the clients that have asked for these writes get no answers any more. */
+    /** Abandons the pending requests of the selected connections among those that wait for the given writes. */
     public void abandon(Queue<InFlight> proposed, Predicate<ClientConnection> chosen) {
         for (InFlight write : proposed) {
             ClientConnection connection = write.connection();
@@ -210,7 +214,7 @@ public final class AnswerStep {
         }
     }
 
-    /** A client gets no answers any more: gives back what its requests held. */
+    /** Abandons the pending requests of a connection and releases their resources. They get no response. */
     public void abandon(ClientConnection connection) {
         connection.waiting().forEach(waiting -> {
             waitingReads.end(connection, waiting);
@@ -257,13 +261,13 @@ public final class AnswerStep {
         return List.copyOf(again);
     }
 
-    /** A request does not wait in its connection any more: gives back what that took. */
+    /** Releases the memory counted for a request that has left its connection's queue. */
     private void ended(ClientConnection connection, InFlight waited) {
         replies.unread().kept(connection, waited.promisedBytes());
         waitingReads.end(connection, waited);
     }
 
-    /** A request will not be answered, or has been: gives back what it held. */
+    /** Releases the in-flight bytes of a request that has completed or was abandoned. */
     public void done(@Nullable Request request) {
         if (request != null) {
             inFlight.remove(request.frameBytes());
@@ -296,7 +300,7 @@ public final class AnswerStep {
         answered(connection, request, request.code(), false);
     }
 
-    /** Of all answers only this one can be longer than the state. */
+    /** Checks the response size of a multiRead, the only response that can be larger than the whole state. */
     private boolean isTooLong(ClientConnection connection, ReadRequest<?> request, ReadContext context) {
         if (request.code() != OpCode.MULTI_READ || replies.unread().fits(request.answerBytes(context))) {
             return false;
@@ -312,8 +316,8 @@ public final class AnswerStep {
     private void answerWrite(ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome) {
         audit.decided(connection, connection.peer(), request.code(), request.body(), outcome);
         if (outcome.failedWith(ErrorCode.SESSION_MOVED)) {
-            // Not answered: it may be the client that is at this server and the leader that is wrong, and connecting
-            // anew puts that right (client protocol, session moved).
+            // As in ZooKeeper, close without a response. The client may really be connected here while the leader's
+            // record is outdated, and reconnecting corrects that.
             connection.letGo();
             replies.close(connection);
             done(request);

@@ -1,39 +1,43 @@
 package io.zookit.pipeline.request;
 
 /**
- * COMMIT: keeps how far the consensus has decided. Commit is a watermark, not a message: the thread that has the turn reads it and applies
- * up to there.
+ * The COMMIT stage. Holds the highest committed zxid. A commit is a watermark rather than a message: the state thread
+ * reads the zxid and applies all transactions up to it.
  */
 public final class CommitStage {
     private final Runnable announce;
     private volatile long committedZxid;
 
     /**
-     * @param announce wakes the owner of the state
-     * @param zxid what is committed at the start
+     * Creates the stage.
+     *
+     * @param announce schedules a cycle of the state thread
+     * @param zxid the committed zxid at startup
      */
     public CommitStage(Runnable announce, long zxid) {
         this.announce = announce;
         committedZxid = zxid;
     }
 
-    /** Moves the watermark. Called by one thread of the consensus at a time. */
+    /** Advances the watermark and schedules a cycle. The consensus calls this from one thread at a time. */
     public void committed(long zxid) {
         reached(zxid);
         announce.run();
     }
 
-    /** Moves the watermark for a caller that sees to it that the owner takes a turn. */
+    /** Advances the watermark. The caller must ensure that a cycle follows. */
     public void reached(long zxid) {
         committedZxid = zxid;
     }
 
-    /** The state was built anew; the consensus waits for it. The owner of the state. */
+    /**
+     * Resets the watermark after a state reload. Called on the state thread while the consensus waits for the reload.
+     */
     public void restart(long zxid) {
         committedZxid = zxid;
     }
 
-    /** Everything up to this zxid may be applied. */
+    /** Returns the zxid up to which transactions may be applied. */
     public long committedZxid() {
         return committedZxid;
     }

@@ -15,22 +15,25 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
- * Puts requests aside while their client has not taken earlier answers, or while all clients together have left too much unread and the
- * answer would be long. They are carried out in their order as soon as there is room. What a client sends meanwhile is read and put aside
- * too, because a client may finish writing before it reads; there is a bound for that as well, from which on the client is not read.
+ * Defers requests to apply backpressure. A request is deferred while its client has too much unread output, or while
+ * the total unread output is over its limit and the response would be large. Deferred requests are executed in order as
+ * soon as there is capacity.
+ *
+ * <p>Later requests of the client are still read and deferred too, because a client may finish writing before it starts
+ * to read. Their memory is also bounded; at that bound the connection is no longer read.
  *
  * <p>A request also waits here while the lease of its session does not cover it ({@code SessionLeases}).
  *
- * <p>Runs on the owner of the state.
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class HoldStep {
-    /** How often clients are looked at that have left much unread: transports may not tell when it is taken. */
+    /** The polling interval for clients with much unread output, since a transport need not report their progress. */
     private static final int LOOK_MILLIS = 50;
-    /** How long a client may take nothing while others wait for the memory. */
+    /** How long a client may go without reading while other clients wait for the memory. */
     private static final int PATIENCE_WHEN_FULL_MILLIS = 5_000;
-    /** How long a client without a session may take nothing. */
+    /** How long a client without a session may go without reading. */
     private static final int PATIENCE_MILLIS = 10_000;
-    /** The part of all unread bytes that events for one client may have. */
+    /** The unread events of one client may use the total limit for unread output divided by this number. */
     private static final int EVENTS_SHARE = 8;
 
     private final UnreadAnswers unread;
@@ -62,9 +65,9 @@ public final class HoldStep {
     }
 
     /**
-     * Puts a request aside if it has to wait.
+     * Defers a request if it has to wait.
      *
-     * @return whether it waits
+     * @return whether the request was deferred
      */
     public boolean holds(ClientConnection connection, Request request) {
         HeldRequests held = connection.held();
@@ -133,16 +136,16 @@ public final class HoldStep {
     private void account(ClientConnection connection, HeldRequests held, Request request) {
         inFlight.remove(request.frameBytes());
         requestBytes += HeldRequests.cost(request);
-        // A client may have as much as it leaves to others: one alone half of all, and never all of it.
+        // A client may use as much of the budget as remains free, so one client gets at most half of it.
         if (held.bytes() > requestBytesMax - requestBytes) {
             connection.overfull(true);
         }
     }
 
     /**
-     * Carries out what need not wait any more, as far as there are credits.
+     * Executes the deferred requests that can proceed, while proposal credits last.
      *
-     * @param carryOut takes a request that was put aside
+     * @param carryOut executes a deferred request
      */
     public void work(long nowMillis, BiConsumer<ClientConnection, Request> carryOut) {
         unread.turnBegins();
@@ -222,15 +225,17 @@ public final class HoldStep {
     }
 
     /**
-     * A connection is gone: what it has asked for is carried out as if it had never waited, unless this server was done with it before.
+     * Executes the deferred requests of a closed connection as if they had never waited. If the server had already
+     * abandoned the connection, discards them instead.
      *
-     * @return whether that is done; otherwise there were not enough credits
+     * @return whether all requests were handled; false if the proposal credits ran out
      */
     public boolean finish(ClientConnection gone, BiConsumer<ClientConnection, Request> carryOut) {
         unread.gone(gone);
         HeldRequests held = gone.held();
         if (held != null && gone.isLetGo()) {
-            // Not by way of carrying out, which takes credits: without a role there may be none for long.
+            // Discard them directly. Executing them needs credits, which may be unavailable for a long time without a
+            // leader.
             requestBytes -= held.bytes();
             gone.held(null);
         }
@@ -239,8 +244,9 @@ public final class HoldStep {
     }
 
     /**
-     * When there is something to do; {@link Long#MAX_VALUE} when there is nothing. Answers that only wait for the next turn have it at
-     * once, but brought about by the timer, so that the transport reads and writes in between.
+     * Returns when this component next has work, or {@link Long#MAX_VALUE} if it has none. Responses that wait only for
+     * the next cycle are due immediately. The timer triggers that cycle, so that the transport can read and write in
+     * between.
      */
     public long nextDeadlineMillis(long nowMillis) {
         if (!forRoom.isEmpty() && unread.isFullForThisTurn()) {

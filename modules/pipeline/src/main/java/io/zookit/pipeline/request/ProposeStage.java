@@ -24,12 +24,17 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PROPOSE: gives a transaction its zxid, writes it down once and hands these bytes to the consensus; they go to the log and to
- * learners as they are. Runs on the owner of the state.
+ * The PROPOSE stage. Assigns a zxid to a transaction, serializes it once, and passes the bytes to the consensus, which
+ * sends them unchanged to the log and to the learners.
+ *
+ * <p>This class also manages the <em>proposal credits</em>. Each transaction holds one credit until it is applied,
+ * which bounds the number of outstanding transactions.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class ProposeStage {
     private static final int RECORD_BYTES = 1 << 10;
-    /** The part of all credits that requests leave to the removal of what has had its time. */
+    /** 1/32 of the credits is reserved for expiring sessions and for deleting container and TTL znodes. */
     private static final int REMOVALS_SHARE = 32;
 
     private final Consensus consensus;
@@ -48,10 +53,12 @@ public final class ProposeStage {
     private long lastZxid;
 
     /**
-     * @param creditsMax transactions that may be proposed, or asked for elsewhere, and not applied
-     * @param digest whether the tree's digest is logged
-     * @param logged counts what goes to the log
-     * @param records where records lie that the log thread has not taken yet
+     * Creates the stage.
+     *
+     * @param creditsMax the maximum number of transactions that are proposed or forwarded but not yet applied
+     * @param digest whether the tree digest is logged with each transaction
+     * @param logged counts the transactions and bytes sent to the log
+     * @param records buffers the records that the log thread has not yet appended
      * @param lastZxid the newest zxid in the recovered log
      */
     public ProposeStage(
@@ -76,41 +83,43 @@ public final class ProposeStage {
     }
 
     /**
-     * Whether a request may become another transaction. Checked before each, so that the log ring always has room. Without a role
-     * none does, while what the last one has left may wait in the log for long.
+     * Returns whether a credit is available for a request. Callers check this before each request, so that the log ring
+     * always has a free slot. Always true while there is no leader: no request becomes a transaction then, and the
+     * transactions of the previous role may stay uncommitted for a long time.
      */
     public boolean hasCredit() {
         return proposed.size() + away < requestCreditsMax || !role.serves();
     }
 
     /**
-     * The same for the end of a session that was silent for too long, and of a container or TTL znode. Requests leave some credits to them:
-     * otherwise clients that always have more to write would keep the locks of dead ones.
+     * Returns whether a credit is available to expire a session or to delete a container or TTL znode. Some credits are
+     * reserved for this. Otherwise clients that write continuously would keep the locks of dead clients from being
+     * released.
      */
     public boolean hasCreditForRemoval() {
         return proposed.size() + away < creditsMax;
     }
 
     /**
-     * Counts requests that another server is to make transactions of.
+     * Adjusts the number of writes that were forwarded to the leader. Each holds a credit.
      *
-     * @param more how many have left; negative when they have come back, or no client waits for them any more
+     * @param more positive when writes are forwarded; negative when they are decided or abandoned
      */
     public void away(int more) {
         away += more;
     }
 
-    /** The zxid of the newest proposal. */
+    /** Returns the zxid of the newest proposal. */
     public long lastZxid() {
         return lastZxid;
     }
 
-    /** Transactions proposed and not applied yet, in zxid order. */
+    /** Returns the transactions that are proposed but not yet applied, in zxid order. */
     public Queue<InFlight> proposed() {
         return proposed;
     }
 
-    /** Whether a transaction was proposed and not applied yet. */
+    /** Returns whether the transaction with this zxid is proposed but not yet applied. */
     public boolean isInFlight(long zxid) {
         for (InFlight write : proposed) {
             if (write.header().zxid() == zxid) {
@@ -131,7 +140,7 @@ public final class ProposeStage {
         return 0;
     }
 
-    /** The header of the next transaction. Nothing is used up until it is proposed. */
+    /** Returns the header for the next transaction. Its zxid is not consumed until the transaction is proposed. */
     public TxnHeader nextHeader(long sessionId, int cxid) {
         long next = Zxid.counter(lastZxid) == Zxid.COUNTER_MAX ? Zxid.of(Zxid.epoch(lastZxid) + 1, 1) : lastZxid + 1;
         // A restore may require a later epoch. A standalone server simply continues there; an ensemble holds an
@@ -141,9 +150,9 @@ public final class ProposeStage {
     }
 
     /**
-     * Proposes a transaction that no client here waits for.
+     * Proposes a transaction for which no client of this server waits.
      *
-     * @param header from {@link #nextHeader}
+     * @param header the result of {@link #nextHeader}
      */
     public void propose(TxnHeader header, Txn txn) {
         propose(header, txn, null, null);
@@ -152,9 +161,10 @@ public final class ProposeStage {
     /**
      * Proposes a transaction.
      *
-     * @param header from {@link #nextHeader}
-     * @param connection who gets the reply; {@code null} for none
-     * @param request what is answered; {@code null} for none, and for the beginning of a session
+     * @param header the result of {@link #nextHeader}
+     * @param connection the connection that gets the response, or {@code null} for none
+     * @param request the request to respond to, or {@code null} if there is none or the transaction creates a
+     *     session
      */
     public void propose(TxnHeader header, Txn txn, @Nullable ClientConnection connection, @Nullable Request request) {
         PendingTree pending = state.pending();
@@ -183,9 +193,9 @@ public final class ProposeStage {
     }
 
     /**
-     * Takes in a transaction that another server has proposed, on its way to the log.
+     * Registers a transaction that the leader has proposed and that this server is logging.
      *
-     * @param recordBytes what it takes there
+     * @param recordBytes the size of its log record
      */
     public void proposedElsewhere(InFlight write, int recordBytes) {
         lastZxid = write.header().zxid();
@@ -193,16 +203,17 @@ public final class ProposeStage {
         logged.add(recordBytes);
     }
 
-    /** This server begins to lead: its transactions are those of a new epoch. */
+    /** Starts a new epoch when this server becomes the leader. */
     public void beginEpoch(long epoch) {
         Check.state(proposed.isEmpty(), "an epoch begins with everything before it applied");
         lastZxid = Zxid.of(epoch, 0);
     }
 
     /**
-     * A role ends. What has gone to the log may still be committed. No server has the rest.
+     * Discards the unlogged proposals when a role ends. No other server has them. Logged proposals are kept because
+     * they may still be committed.
      *
-     * @param loggedZxid the newest zxid that went to the log
+     * @param loggedZxid the newest zxid that was sent to the log
      */
     public void endEpoch(long loggedZxid) {
         for (Iterator<InFlight> writes = proposed.iterator(); writes.hasNext(); ) {
@@ -216,7 +227,7 @@ public final class ProposeStage {
         state.pending().clear();
     }
 
-    /** From now on it is like one that another server is to decide, and has not. */
+    /** Turns a discarded proposal back into an undecided write, as if it had been forwarded to a leader. */
     private void lose(InFlight write) {
         write.lost();
         ClientConnection connection = write.connection();
@@ -226,7 +237,7 @@ public final class ProposeStage {
         }
     }
 
-    /** The state was built anew, and nothing is in flight. */
+    /** Resets the stage after a state reload, when no proposal is outstanding. */
     public void restart(long recoveredZxid) {
         proposed.clear();
         lastZxid = recoveredZxid;

@@ -3,14 +3,14 @@ package io.zookit.pipeline.request;
 import io.zookit.pipeline.connection.ReplyStage;
 
 /**
- * What becomes of requests, whatever they ask for.
+ * The components that process requests of every type.
  *
- * @param hold puts them aside while their client does not read
- * @param transactions makes transactions of writes
- * @param propose hands transactions to the consensus
- * @param commit hears what is committed
- * @param answers decides when there is an answer
- * @param replies writes it
+ * @param hold defers requests while their client is not reading
+ * @param transactions converts writes into transactions
+ * @param propose passes transactions to the consensus
+ * @param commit holds the committed zxid
+ * @param answers decides when a response is sent
+ * @param replies writes the responses
  */
 public record RequestSteps(
         HoldStep hold,

@@ -16,11 +16,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a transaction of a write: what it will do, or that it is rejected, by the state after everything proposed. The part of
- * PREPARE that is the same for the clients of this server and for those of learners. Runs on the owner of the state.
+ * Converts a write request into a transaction by validating it against the state that includes all proposed
+ * transactions. A write that fails becomes a rejection transaction. This part of the PREPARE stage is shared by local
+ * requests and those forwarded by learners.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class TransactionStep {
-    /** Apache's servers read so much more than a request may take, also where that is little. */
+    /**
+     * The lower bound of the ACL size limit. Apache ZooKeeper reads records this much larger than its request limit.
+     */
     private static final int ACL_BYTES_MIN = 1 << 10;
 
     private final ReplicaState state;
@@ -31,8 +36,10 @@ public final class TransactionStep {
     private final MemberChange members;
 
     /**
-     * @param frameBytesMax what a request may take; the lists in its transaction may take as much again, which Apache's servers and tools
-     *     still read
+     * Creates the converter.
+     *
+     * @param frameBytesMax the maximum size of a request. The ACLs of its transaction may add the same amount,
+     *     which the servers and tools of Apache ZooKeeper can still read.
      */
     public TransactionStep(
             ReplicaState state,
@@ -50,11 +57,11 @@ public final class TransactionStep {
     }
 
     /**
-     * The transaction of a write.
+     * Returns the transaction for a write.
      *
-     * @param session whose write it is; {@code null} when there is none (any more)
-     * @param header what the transaction will have
-     * @param identities the identities of the client
+     * @param session the session that sent the write, or {@code null} if it does not exist
+     * @param header the header that the transaction will have
+     * @param identities the client's identities
      */
     public Txn prepare(
             @Nullable Session<ClientConnection> session,
@@ -75,7 +82,7 @@ public final class TransactionStep {
         return txn;
     }
 
-    /** The transaction of a write that cannot be done. */
+    /** Returns the transaction for a write that fails with the given error. */
     public static Txn rejected(ErrorCode reason) {
         return new Txn.Rejected(reason.code());
     }

@@ -1,4 +1,4 @@
-/** What can become of a request: it is refused, put aside, answered, or becomes a transaction. PROPOSE and COMMIT stand here. */
+/** Request processing: admission control, deferral, response ordering, and the PROPOSE and COMMIT stages. */
 @NullMarked
 package io.zookit.pipeline.request;
 

@@ -6,21 +6,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Who is at a work that many threads do at the same time. Noting a piece costs more than a request may, and little for a connection. */
+/**
+ * Tracks tasks that several threads run concurrently, so that stalls can be detected. Recording a task is too expensive
+ * to do per request, but cheap enough per connection. Thread-safe.
+ */
 public final class ManyAtWork {
     private final String work;
     private final AtomicLong begun = new AtomicLong();
-    /** By their numbers; as many as there are threads at it. */
+    /** The running tasks by sequence number, one for each busy thread. */
     private final Map<Long, Piece> pieces = new ConcurrentHashMap<>();
 
     /**
-     * @param work what waits for it, as an operator would say it
+     * Creates a tracker.
+     *
+     * @param work a description, for operators, of what is blocked while a task runs
      */
     public ManyAtWork(String work) {
         this.work = work;
     }
 
-    /** Has the calling thread do a piece. */
+    /** Runs a task on the calling thread and tracks it until it returns. */
     public <T> T during(Supplier<T> piece) {
         long number = begun.incrementAndGet();
         pieces.put(number, new Piece(work, Thread.currentThread(), number));
@@ -31,7 +36,7 @@ public final class ManyAtWork {
         }
     }
 
-    /** The pieces that are being done. Any thread. */
+    /** Returns the tasks that are running. */
     public List<Piece> now() {
         return List.copyOf(pieces.values());
     }

@@ -6,8 +6,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is at a work that one thread at a time does, and at which piece of it. For the thread these are plain writes to memory, because it
- * does a piece for a lone request; the others look from time to time and see them soon enough.
+ * Tracks the current task of work that one thread at a time performs, so that stalls can be detected.
+ *
+ * <p>A task can be as small as a single request, so the working thread uses only cheap opaque and release writes. Other
+ * threads poll occasionally and tolerate slightly stale values.
  */
 final class OneAtWork {
     private final String work;
@@ -18,23 +20,23 @@ final class OneAtWork {
         this.work = work;
     }
 
-    /** The calling thread is at the next piece. */
+    /** Records that the calling thread has started the next task. */
     void begins() {
         pieces.setOpaque(pieces.getPlain() + 1);
         thread.setRelease(Thread.currentThread());
     }
 
-    /** It has done it. */
+    /** Records that the current task has finished. */
     void ends() {
         thread.setRelease(null);
     }
 
-    /** Whether the calling thread is at a piece: it sees what it has written itself. */
+    /** Returns whether the calling thread is running a task. A plain read suffices: a thread sees its own writes. */
     boolean isMe() {
         return thread.getPlain() == Thread.currentThread();
     }
 
-    /** The piece that is being done. Any thread. */
+    /** Returns the running task, if any. Thread-safe. */
     Optional<Piece> now() {
         Thread busy = thread.getAcquire();
         return busy == null ? Optional.empty() : Optional.of(new Piece(work, busy, pieces.getOpaque()));

@@ -3,30 +3,32 @@ package io.zookit.pipeline.schedule;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The way from the consensus to the owner of the state: pieces of work, done in the order in which they were put in. */
+/** A FIFO queue of tasks that the consensus submits to the state thread. */
 public final class OwnerInbox {
     private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
     private final Runnable announce;
 
     /**
-     * @param announce has the owner take a turn
+     * Creates an empty queue.
+     *
+     * @param announce schedules a cycle of the state thread
      */
     public OwnerInbox(Runnable announce) {
         this.announce = announce;
     }
 
-    /** Leaves work for the owner's next turn, which another thread will bring about. Any thread. */
+    /** Queues a task without scheduling a cycle; the caller must ensure that one follows. Thread-safe. */
     public void leave(Runnable piece) {
         work.add(piece);
     }
 
-    /** Has the owner do some work soon. Any thread. */
+    /** Queues a task and schedules a cycle. Thread-safe. */
     public void put(Runnable piece) {
         work.add(piece);
         announce.run();
     }
 
-    /** Does everything that is there. The owner of the state. */
+    /** Runs all queued tasks. Call only on the state thread. */
     public void empty() {
         Runnable piece;
         while ((piece = work.poll()) != null) {

@@ -3,15 +3,16 @@ package io.zookit.pipeline.schedule;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides which thread does what a round of the consensus has left to the owner of the state. The thread of the consensus does little things
- * itself at the end of its round, and wakes another thread for many, which would keep it from its links.
+ * Decides which thread runs the state-thread work that a cycle of the consensus has produced. The consensus thread runs
+ * a small amount inline at the end of its cycle. It hands a larger amount to another thread, so that its peer
+ * connections are not delayed.
  */
 public final class OwnerVisits {
-    /** One write, and what belongs to it. */
+    /** The most tasks that run inline: enough for one write and its related tasks. */
     private static final int PIECES_MAX = 3;
 
     private final Turns turns;
-    /** How much was left since the last round has ended. */
+    /** The number of tasks announced since the last consensus cycle ended. */
     private final AtomicLong left = new AtomicLong();
 
     private volatile boolean saysWhenRoundsEnd;
@@ -21,9 +22,10 @@ public final class OwnerVisits {
     }
 
     /**
-     * There is work for the owner. A consensus that does not say when its rounds end is not waited for.
+     * Announces work for the state thread. The work is deferred to the end of the consensus cycle if the consensus
+     * reports that event, and is scheduled immediately otherwise.
      *
-     * @param pieces how much, as far as it is known; it counts as one at least
+     * @param pieces the number of tasks, as far as it is known; a value below 1 is treated as 1
      */
     public void announce(long pieces) {
         if (saysWhenRoundsEnd) {
@@ -33,7 +35,10 @@ public final class OwnerVisits {
         }
     }
 
-    /** A round of the consensus is over, and its thread holds nothing. From the first time on each round is relied on to end so. */
+    /**
+     * Dispatches the announced work at the end of a consensus cycle. The calling thread must hold no locks. After the
+     * first call, the consensus must call this method at the end of every cycle.
+     */
     public void roundEnded() {
         if (!saysWhenRoundsEnd) {
             saysWhenRoundsEnd = true;
@@ -48,7 +53,7 @@ public final class OwnerVisits {
         }
     }
 
-    /** Whether the consensus tells of the end of each round, so that work can be left until then. */
+    /** Returns whether the consensus reports the end of each cycle, so that work can be deferred until then. */
     public boolean saysWhenRoundsEnd() {
         return saysWhenRoundsEnd;
     }

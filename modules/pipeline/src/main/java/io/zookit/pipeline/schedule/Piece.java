@@ -3,14 +3,14 @@ package io.zookit.pipeline.schedule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of work that a thread is at. Who meets an equal one again later knows that the thread has not come any further.
+ * A running task, as sampled for stall detection. If two samples are equal, the thread made no progress between them.
  *
- * @param work what waits for it, as an operator would say it
- * @param thread does it
- * @param number tells it from the other pieces of the same work
+ * @param work a description, for operators, of what is blocked while the task runs
+ * @param thread the thread that runs the task
+ * @param number distinguishes this task from other tasks of the same work
  */
 public record Piece(String work, Thread thread, long number) {
-    // Written out: the first call of what a record brings along costs 20 ms or more.
+    // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Piece that && number == that.number && thread == that.thread && work.equals(that.work);

@@ -17,19 +17,21 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A thread for each job, and what each of them is at. */
+/** Runs each job on its own thread and tracks the current task of each thread for stall detection. */
 public final class ThreadWorkers implements Workers {
-    /** How often a thread looks for room in a ring. A sync takes longer. */
+    /** The interval at which a waiting thread polls, for example for a free ring slot. Shorter than a log sync. */
     private static final long PAUSE_NANOS = 50_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadWorkers.class);
 
     private final Function<String, ThreadFactory> threads;
-    /** What tells of each thread that has not ended. */
+    /** One supplier of the current task for each live thread. */
     private final Set<Supplier<Optional<Piece>>> busy = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param threads makes a thread factory for a role
+     * Creates the workers without starting any thread.
+     *
+     * @param threads returns the thread factory for a role
      */
     public ThreadWorkers(Function<String, ThreadFactory> threads) {
         this.threads = threads;
@@ -52,7 +54,7 @@ public final class ThreadWorkers implements Workers {
         };
     }
 
-    /** The pieces of work that the threads are at. Any thread. */
+    /** Returns the tasks that the threads are running. Thread-safe. */
     public List<Piece> now() {
         return busy.stream().flatMap(each -> each.get().stream()).toList();
     }
@@ -113,7 +115,7 @@ public final class ThreadWorkers implements Workers {
         };
     }
 
-    /** Told by the ring, which knows how far its reader is: it moves on with each batch. */
+    /** Derives the current task of a ring consumer from its sequence, which advances with each batch. */
     private static Optional<Piece> batch(
             String role, RingBuffer<?> ring, BatchEventProcessor<?> processor, Thread thread) {
         long taken = processor.getSequence().get();

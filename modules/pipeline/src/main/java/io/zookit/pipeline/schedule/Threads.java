@@ -1,10 +1,10 @@
 package io.zookit.pipeline.schedule;
 
-/** Waiting for a thread of ours to end. */
+/** Utility for joining the server's own threads. */
 final class Threads {
     private Threads() {}
 
-    /** Waits until a thread has ended, however often the waiting thread is interrupted; the interrupt is kept for its caller. */
+    /** Waits uninterruptibly for a thread to end, then restores the caller's interrupt status. */
     static void join(Thread thread) {
         if (thread == Thread.currentThread()) {
             return;

@@ -4,7 +4,7 @@ import io.zookit.spi.ServerClock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Has the owner of the state take a turn when a deadline comes and no other thread would. */
+/** Schedules a cycle of the state thread when a deadline passes, in case no other event triggers one. */
 public final class TurnTimer implements AutoCloseable {
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -21,12 +21,15 @@ public final class TurnTimer implements AutoCloseable {
         this.workers = workers;
     }
 
-    /** Before the owner's first turn. */
+    /** Starts the timer. Call before the first cycle. */
     public void start() {
         worker = workers.begin("timer", this::work);
     }
 
-    /** Sets when the next turn is needed, in milliseconds of the monotonic clock. Called by the owner at the end of its turn. */
+    /**
+     * Sets the deadline for the next cycle, in milliseconds of the monotonic clock. The state thread calls this at the
+     * end of each cycle.
+     */
     public void at(long millis) {
         long before = deadlineMillis.getAndSet(millis);
         if (millis < before && worker != null) {

@@ -5,66 +5,73 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Decides which thread owns the replicated state. A thread that brings work takes the turn if no other thread has it, and otherwise
- * leaves the work to the owner. A turn has one round of work or several.
+ * A serial executor for the replicated state that runs on the caller's thread. A thread that submits work becomes the
+ * <em>state thread</em> if no other thread has that role; otherwise the current state thread picks up the work. The
+ * state thread runs one or more cycles before it gives up the role.
  *
- * <p>A thread of its own for the state would have to be woken for each lone request. Without that hand-over a get with one request in
- * flight costs 6 to 7 us of processor time instead of 17, and a set 34 to 41 us instead of 46; with 512 in flight there is no difference.
- * After a sync the log thread asks a transport thread to take the turn: applying on the log thread would delay the next sync. In an
- * ensemble the thread that brings a lone commit takes the turn itself ({@link #visit}): the reader of a link, or the log thread.
+ * <p>A dedicated state thread would have to be woken for each isolated request. Avoiding that hand-off reduces the CPU
+ * time of a get with one request in flight from 17 us to between 6 and 7 us, and that of a set from 46 us to between 34
+ * and 41 us. With 512 requests in flight there is no difference.
  *
- * <p>The counter holds how often work was announced since the turn began. The owner gives the turn up only by taking that number
- * back to zero, so no announcement is lost; the atomic steps also hand the state over with all its changes visible.
+ * <p>After a sync, the log thread schedules the next cycle on a transport thread, because applying transactions on the
+ * log thread would delay the next sync. In an ensemble, the thread that delivers an isolated commit (the reader of a
+ * peer connection, or the log thread) runs the cycle itself; see {@link #visit}.
+ *
+ * <p>A counter holds the number of announcements that have not been processed. The state thread gives up its role only
+ * by bringing the counter back to zero, so no announcement is lost. The atomic updates also make all changes to the
+ * state visible to the next state thread.
  */
 public final class Turns {
-    /** Rounds one thread works for others before it lets its own event loop breathe. */
+    /** The most consecutive cycles that a thread runs before it returns to its own event loop. */
     private static final int ROUNDS_MAX = 16;
 
-    /** The same for a thread that others wait for. */
+    /** The same limit for a thread that must return quickly because others depend on it. */
     private static final int VISIT_ROUNDS_MAX = 2;
 
     private final AtomicInteger announced = new AtomicInteger();
     private final Runnable round;
     private final Executor home;
-    /** Which thread is within a round. */
+    /** Tracks the thread that is running a cycle. */
     private final OneAtWork owner = new OneAtWork("requests");
 
     /**
-     * @param round one round of work: everything that has been announced so far
-     * @param home runs turns that no caller's thread should take on itself
+     * Creates the executor.
+     *
+     * @param round runs one cycle, which processes all work announced so far
+     * @param home runs the cycles that should not run on the caller's thread
      */
     public Turns(Runnable round, Executor home) {
         this.round = round;
         this.home = home;
     }
 
-    /** Announces work and, if no thread has the turn, does it on this one. */
+    /** Announces work and, if there is no state thread, runs it on the calling thread. */
     public void take() {
         if (announced.getAndIncrement() == 0) {
             work(ROUNDS_MAX);
         }
     }
 
-    /** The same for a thread that has other things to do, and leaves to a home thread what takes longer. */
+    /** Like {@link #take}, but hands the work to the {@code home} executor after fewer cycles. */
     public void visit() {
         if (announced.getAndIncrement() == 0) {
             work(VISIT_ROUNDS_MAX);
         }
     }
 
-    /** Announces work and, if no thread has the turn, has it done on a home thread. */
+    /** Announces work and, if there is no state thread, schedules it on the {@code home} executor. */
     public void request() {
         if (announced.getAndIncrement() == 0) {
             home.execute(this::workAtHome);
         }
     }
 
-    /** Whether the calling thread is within a round. */
+    /** Returns whether the calling thread is running a cycle. */
     public boolean isMine() {
         return owner.isMe();
     }
 
-    /** The round that is being done. Any thread. */
+    /** Returns the running cycle, if any, for stall detection. Thread-safe. */
     public Optional<Piece> now() {
         return owner.now();
     }
@@ -84,7 +91,7 @@ public final class Turns {
                 return;
             }
         }
-        // The turn is kept: the count is not zero, and the home thread goes on with it.
+        // The counter is still above zero, so no other thread can take over before the home executor continues.
         home.execute(this::workAtHome);
     }
 }

@@ -5,56 +5,59 @@ import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
 
 /**
- * Who does the work that the owner of the state does not do itself. In a server each job has a thread ({@link ThreadWorkers}); in a
- * simulation the seed decides whose turn it is.
+ * Runs the background jobs of the pipeline. In a server each job has its own thread ({@link ThreadWorkers}). In a
+ * simulation, the seed determines which job runs next.
  */
 public interface Workers {
-    /** What {@link Job#work} returns when nothing is left to do, ever. */
+    /** Returned by {@link Job#work} when the job has finished. */
     long OVER = -1;
-    /** What {@link Job#work} returns when there is nothing to do until {@link Worker#wake}. */
+    /** Returned by {@link Job#work} when the job is idle until {@link Worker#wake} is called. */
     long UNTIL_WOKEN = Long.MAX_VALUE;
 
-    /** Work that is done piece by piece. */
+    /** A job that runs in steps. */
     @FunctionalInterface
     interface Job {
-        /** Does the next piece, and returns after how many milliseconds there is another: 0 at once, {@link #UNTIL_WOKEN} or {@link #OVER}. */
+        /**
+         * Runs the next step and returns the delay in milliseconds before the following one: 0 for no delay, or
+         * {@link #UNTIL_WOKEN}, or {@link #OVER}.
+         */
         long work();
     }
 
-    /** Does one job. */
+    /** A handle to a running job. */
     interface Worker {
-        /** There is something to do now. Any thread. */
+        /** Wakes the job so that it runs its next step. Thread-safe. */
         void wake();
 
-        /** Returns when the job is over. */
+        /** Waits until the job has finished. */
         void join();
     }
 
     /**
-     * Begins a job.
+     * Starts a job.
      *
-     * @param role what it is, for the name of a thread
+     * @param role the purpose of the job, used in the thread name
      */
     Worker begin(String role, Job job);
 
     /**
-     * Takes the events of a ring, batch by batch, from its beginning on.
+     * Creates a consumer that processes the events of a ring buffer in batches, starting with the first event.
      *
-     * @param failed is told what the handler has thrown; nothing more is taken then
+     * @param failed receives any exception that the handler throws; consumption then stops
      */
     <T> RingReader read(String role, RingBuffer<T> ring, EventHandler<T> handler, ExceptionHandler<T> failed);
 
-    /** Waits a moment for what others have to do first, such as the owner of the state, or the reader of a full ring. */
+    /** Waits briefly so that another thread, such as the state thread or the consumer of a full ring, can proceed. */
     void pause();
 
-    /** Takes the events of a ring. */
+    /** The consumer of a ring buffer. */
     interface RingReader extends AutoCloseable {
         void start();
 
-        /** Takes nothing more. Any thread, its own too. */
+        /** Stops consuming without waiting. May be called from any thread, including the consumer's own. */
         void halt();
 
-        /** Returns when nothing more is taken. */
+        /** Stops consuming and waits until the consumer has stopped. */
         @Override
         void close();
     }

@@ -1,6 +1,6 @@
 /**
- * Who works when: the owner of the state by {@link io.zookit.pipeline.schedule.Turns}, all else by
- * {@link io.zookit.pipeline.schedule.Workers}.
+ * Thread scheduling. {@link io.zookit.pipeline.schedule.Turns} selects the state thread, and
+ * {@link io.zookit.pipeline.schedule.Workers} runs the background jobs.
  */
 @NullMarked
 package io.zookit.pipeline.schedule;

@@ -4,10 +4,10 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Where clients connect.
+ * The addresses on which the server accepts client connections.
  *
- * @param plain without TLS, or with and without, as the transport's settings say; empty for none
- * @param secure by TLS alone; empty for none
- * @param backlog connections the system may queue before they are accepted, -1 for its default
+ * @param plain the plaintext address, which may also accept TLS if the transport is so configured; empty for none
+ * @param secure the TLS-only address; empty for none
+ * @param backlog the size of the operating system's accept queue, or -1 for its default
  */
 public record ClientAddresses(Optional<InetSocketAddress> plain, Optional<InetSocketAddress> secure, int backlog) {}

@@ -1,18 +1,19 @@
 package io.zookit.pipeline.setup;
 
 /**
- * What a member of an ensemble does in the roles it has.
+ * Role-dependent options of an ensemble member.
  *
- * @param leaderServes whether it has clients of its own while it leads
- * @param leaderWaitMillis how long its clients wait for another leader before they are let go
- * @param readOnlyAfterMillis after how long without a leader it serves clients that want to read only, -1 for never
- * @param newSessions who knows of the sessions it opens
+ * @param leaderServes whether the server accepts clients while it is the leader
+ * @param leaderWaitMillis how long clients stay connected while waiting for a new leader
+ * @param readOnlyAfterMillis the time without a leader after which the server enters read-only mode, or -1 for
+ *     never
+ * @param newSessions whether new sessions are global or local
  */
 public record EnsembleOptions(
         boolean leaderServes, int leaderWaitMillis, int readOnlyAfterMillis, NewSessions newSessions) {
-    /** In the place of a time. */
+    /** The value of {@code readOnlyAfterMillis} that disables read-only mode. */
     public static final int NEVER = -1;
 
-    /** What a server without an ensemble has, and an ensemble's by default. */
+    /** The options of a standalone server, and the defaults of an ensemble member. */
     public static final EnsembleOptions DEFAULT = new EnsembleOptions(true, 1_000, NEVER, NewSessions.GLOBAL);
 }

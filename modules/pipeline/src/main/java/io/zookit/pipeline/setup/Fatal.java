@@ -1,11 +1,13 @@
 package io.zookit.pipeline.setup;
 
-/** Told once when the server cannot go on: a disk error, or a bug of our own. Any thread. */
+/** Handles an error that the server cannot survive, such as a disk error or a bug. May be called from any thread. */
 @FunctionalInterface
 public interface Fatal {
     /**
-     * @param where which part failed, for the log
-     * @param cause what happened
+     * Stops the server.
+     *
+     * @param where the component that failed, for the log message
+     * @param cause the failure
      */
     void stop(String where, Throwable cause);
 }

@@ -1,11 +1,11 @@
 package io.zookit.pipeline.setup;
 
-/** Which members know of a session that one of them opens. A server alone knows all. */
+/** The scope of the sessions that an ensemble member creates. Makes no difference for a standalone server. */
 public enum NewSessions {
-    /** All servers: its beginning and its end are transactions. */
+    /** The session is replicated to all servers. It is created and closed by transactions. */
     GLOBAL,
-    /** This server alone, for good: it never owns ephemerals. */
+    /** The session exists only on this server and can never own ephemeral znodes. */
     LOCAL,
-    /** This server alone, until it is to own its first ephemeral. */
+    /** The session exists only on this server until it creates its first ephemeral znode, which makes it global. */
     LOCAL_UNTIL_EPHEMERAL
 }

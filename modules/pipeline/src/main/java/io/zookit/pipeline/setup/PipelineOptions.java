@@ -6,31 +6,35 @@ import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import java.util.Set;
 
 /**
- * The limits and switches of a pipeline.
+ * The configuration of a pipeline.
  *
- * @param requestRingSize requests decoded and not taken up yet, a power of two
- * @param logRingSize slots of the log ring, a power of two; about as many writes of clients may be proposed and not applied yet
- * @param frameBytesMax the longest frame a client may send ({@code jute.maxbuffer})
- * @param bytesInFlightMax bytes of large requests between DECODE and REPLY before sockets are not read any more
- * @param unreadBytesMax bytes of answers that all clients together may leave unread before long answers wait
- * @param sessionTimeoutMillisMin the shortest session timeout granted
- * @param sessionTimeoutMillisMax the longest session timeout granted
- * @param handshakeTimeoutMillis how long a connection may stay without a session
- * @param authTimeoutMillis how long an authentication scheme may take
- * @param connectionsPerAddressMax connections from one address, 0 for any number
- * @param connectionsMax connections in total, 0 for any number
- * @param snapshots when a snapshot is due
- * @param snapshotsRetained snapshots that stay when a new one was written, 0 to keep all and purge nothing
- * @param changesBytesMax memory for the last changes of znodes, of which clients ask that were away; 0 to keep none
- * @param skipAcl whether every ACL check passes
- * @param extendedTypes whether TTL znodes are switched on
- * @param digest whether the digest of the tree is kept and logged
- * @param reconfigEnabled whether clients may change the members of an ensemble; a server without one only tells why it does not
- * @param sweep when empty containers and expired TTL znodes are removed
- * @param ensemble what a member of an ensemble does in its roles
- * @param limits the further limits
- * @param words the four-letter words that are answered; {@code *} stands for all
- * @param description what the server says about itself
+ * @param requestRingSize the number of decoded requests that can wait for the state thread; a power of two
+ * @param logRingSize the number of slots in the log ring; a power of two. About this many client writes can be
+ *     proposed but not yet applied.
+ * @param frameBytesMax the largest frame that a client may send ({@code jute.maxbuffer})
+ * @param bytesInFlightMax the total size of large requests between DECODE and REPLY above which connections that
+ *     send more are no longer read
+ * @param unreadBytesMax the total size of unread responses, over all clients, at which large responses are deferred
+ * @param sessionTimeoutMillisMin the minimum session timeout
+ * @param sessionTimeoutMillisMax the maximum session timeout
+ * @param handshakeTimeoutMillis how long a connection may stay open without a session
+ * @param authTimeoutMillis the time limit for an authentication scheme
+ * @param connectionsPerAddressMax the maximum number of connections from one address, or 0 for no limit
+ * @param connectionsMax the maximum total number of connections, or 0 for no limit
+ * @param snapshots determines when a snapshot is due
+ * @param snapshotsRetained the number of snapshots to keep after writing a new one, or 0 to disable purging
+ * @param changesBytesMax the memory for the history of recent znode changes, which reconnecting clients can
+ *     request, or 0 to keep no history
+ * @param skipAcl whether ACL checks are skipped
+ * @param extendedTypes whether TTL znodes are enabled
+ * @param digest whether the tree digest is maintained and written to the transaction log
+ * @param reconfigEnabled whether clients may reconfigure the ensemble; on a standalone server this only selects the
+ *     error that is returned
+ * @param sweep determines when empty containers and expired TTL znodes are deleted
+ * @param ensemble the role-dependent options of an ensemble member
+ * @param limits the remaining limits
+ * @param words the enabled four-letter commands; {@code *} enables all
+ * @param description the information that the server reports about itself
  */
 public record PipelineOptions(
         int requestRingSize,

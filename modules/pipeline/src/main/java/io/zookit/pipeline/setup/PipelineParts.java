@@ -18,23 +18,23 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * What a pipeline is made of: the chosen plugins, and everything impure.
+ * The dependencies of a pipeline: the selected plugins, and the sources of time, randomness and threads.
  *
- * @param transport brings clients; started and closed by the pipeline's owner and never shared
- * @param consensus says what counts
- * @param storage is open
- * @param expiry names silent sessions
- * @param schemes the authentication schemes, in the order of asking
- * @param grants what gives further identities
+ * @param transport accepts client connections; not shared, and its lifecycle is managed by the pipeline's creator
+ * @param consensus decides which transactions are committed
+ * @param storage the storage, already open
+ * @param expiry detects sessions that have timed out
+ * @param schemes the authentication schemes, in the order in which they are consulted
+ * @param grants the plugins that grant additional identities
  * @param clock the server's clock
- * @param random the server's random source, used by the start thread and the owner of the state
- * @param threads makes a thread factory for a role
- * @param workers do what the owner of the state leaves to others
- * @param sessionIds gives out the ids of new sessions
- * @param passwords gives out and checks the passwords of sessions
- * @param progress is told how far the recovery is
- * @param fatal is told when the server cannot go on
- * @param audit takes what clients have changed
+ * @param random the server's random source, used by the startup thread and the state thread
+ * @param threads returns the thread factory for a role
+ * @param workers runs the background jobs
+ * @param sessionIds generates the ids of new sessions
+ * @param passwords generates and verifies session passwords
+ * @param progress receives the progress of recovery
+ * @param fatal handles errors that the server cannot survive
+ * @param audit records the changes that clients make
  */
 public record PipelineParts(
         Transport transport,

@@ -1,11 +1,12 @@
 package io.zookit.pipeline.setup;
 
 /**
- * When empty containers and expired TTL znodes are removed.
+ * The schedule for deleting empty container znodes and expired TTL znodes.
  *
- * @param checkIntervalMillis how often they are looked for, above 0 ({@code znode.container.checkIntervalMs})
- * @param removedPerMinuteMax how many go in a minute at most, above 0 ({@code znode.container.maxPerMinute})
- * @param neverUsedMillisMax how old a container may get that never had a child, 0 for any age
+ * @param checkIntervalMillis the interval between checks, greater than 0 ({@code znode.container.checkIntervalMs})
+ * @param removedPerMinuteMax the maximum number of deletions per minute, greater than 0
+ *     ({@code znode.container.maxPerMinute})
+ * @param neverUsedMillisMax the maximum age of a container that never had a child, or 0 for no limit
  *     ({@code znode.container.maxNeverUsedIntervalMs})
  */
 public record SweepPolicy(long checkIntervalMillis, int removedPerMinuteMax, long neverUsedMillisMax) {}

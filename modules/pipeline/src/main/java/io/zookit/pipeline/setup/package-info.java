@@ -1,6 +1,6 @@
 /**
- * What a pipeline is given: plugins, clock and threads in {@link io.zookit.pipeline.setup.PipelineParts}, limits and switches in
- * {@link io.zookit.pipeline.setup.PipelineOptions}.
+ * The inputs of a pipeline. {@link io.zookit.pipeline.setup.PipelineParts} holds the plugins, the clock and the
+ * threads, and {@link io.zookit.pipeline.setup.PipelineOptions} holds the configuration.
  */
 @NullMarked
 package io.zookit.pipeline.setup;

@@ -3,22 +3,26 @@ package io.zookit.pipeline.snapshot;
 import io.zookit.wire.LoggedTxn;
 
 /**
- * Compares the digest of a tree, change by change, with what a leader or a log has recorded. Once two trees differ, every later digest
- * does, and so only the first is told; and a tree that may have begun as another one, such as from a snapshot that holds changes which are
- * still to come, is compared from the first digest on that is the same. Used by the owner of the tree.
+ * Compares the tree digest after each transaction with the digest that a leader or the log recorded. Once two trees
+ * diverge, all later digests differ too, so only the first mismatch is reported. If the tree may differ initially, for
+ * example because a fuzzy snapshot already contains later changes, mismatches are reported only after the first match.
+ *
+ * <p>Not thread-safe; used only by the thread that modifies the tree.
  */
 public final class DigestComparison {
     private boolean inStep;
     private long mismatches;
 
     /**
-     * @param exact whether the tree is known to be the one that was recorded
+     * Creates a comparison.
+     *
+     * @param exact whether the tree is known to match the recorded one initially
      */
     public DigestComparison(boolean exact) {
         inStep = exact;
     }
 
-    /** Whether the tree has come apart with this change. */
+    /** Compares the digests after a transaction, and returns whether the tree diverged with this transaction. */
     public boolean comesApart(LoggedTxn.Digest recorded, long digest) {
         if (recorded.version() != LoggedTxn.Digest.CURRENT_VERSION) {
             return false;
@@ -30,17 +34,17 @@ public final class DigestComparison {
         return apart;
     }
 
-    /** The tree is another one. */
+    /** Restarts the comparison after the tree has been replaced. */
     public void restart(boolean exact) {
         inStep = exact;
     }
 
-    /** Whether the tree is still the recorded one, as far as that can be told. */
+    /** Returns whether the tree matches the recorded one, as far as the digests show. */
     public boolean isInStep() {
         return inStep;
     }
 
-    /** How often it has come apart. */
+    /** Returns the number of times that the tree has diverged. */
     public long mismatches() {
         return mismatches;
     }

@@ -9,11 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The digests of the tree: after every 128th change for {@code hash}, since servers of one history have the same ones, and compared with
- * what the leader has recorded, so that a server which has come apart from its leader says so. Kept by the owner of the state.
+ * Keeps the tree digest of every 128th zxid for the {@code hash} command; servers with the same history have the same
+ * entries. Also compares digests with those that the leader recorded, and logs an error if this server diverges.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class DigestLog {
-    /** Which changes are kept: the same on every server, so that lines can be compared. */
+    /** The zxid interval between entries. It is the same on every server, so that their entries can be compared. */
     private static final long INTERVAL = 128;
 
     private static final int ENTRIES_MAX = 1024;
@@ -26,15 +28,17 @@ public final class DigestLog {
     private final DigestComparison comparison;
 
     /**
-     * @param enabled whether the tree has a digest
-     * @param exact whether the tree is known to be the one that was recorded
+     * Creates an empty history.
+     *
+     * @param enabled whether the tree maintains a digest
+     * @param exact whether the tree is known to match the recorded one initially
      */
     public DigestLog(boolean enabled, boolean exact) {
         this.enabled = enabled;
         this.comparison = new DigestComparison(exact);
     }
 
-    /** Whether the digest after this change is kept. */
+    /** Returns whether the digest at this zxid belongs in the history. */
     public boolean keeps(long zxid) {
         return zxid % INTERVAL == 0 && enabled;
     }
@@ -46,12 +50,12 @@ public final class DigestLog {
         entries.add(new DigestAt(zxid, digest));
     }
 
-    /** Oldest first. */
+    /** Returns the history, oldest entry first. */
     public List<DigestAt> entries() {
         return List.copyOf(entries);
     }
 
-    /** Compares with the leader's digest after the same change. */
+    /** Compares this server's digest with the leader's digest at the same zxid. */
     public void compare(long zxid, LoggedTxn.Digest recorded, long digest) {
         if (enabled && comparison.comesApart(recorded, digest)) {
             LOG.error(
@@ -63,7 +67,7 @@ public final class DigestLog {
         }
     }
 
-    /** How the tree compares with the leader's. */
+    /** Returns the state of the comparison with the leader. */
     public DigestComparison comparison() {
         return comparison;
     }

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the state back: the newest snapshot that can be read and is sound, then every transaction of the log after it. Runs on the start
- * thread, before anything is served. A hole in the history, or a log without its base, stops the start: nothing is ever served that is less
- * than what was acknowledged.
+ * Recovers the state by loading the newest valid snapshot and replaying the transaction log after it. At startup this
+ * runs before any client is served. A gap in the history, or a log without the snapshot that it builds on, fails the
+ * recovery, so the server never serves a state that lacks acknowledged writes.
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -48,7 +48,9 @@ public final class Recovery {
     private long digestsCountFrom;
 
     /**
-     * @param threads makes the thread that builds a large tree while the storage is read
+     * Prepares a recovery.
+     *
+     * @param threads creates the thread that builds a large tree while the caller reads the storage
      */
     public Recovery(
             Storage storage,
@@ -64,15 +66,15 @@ public final class Recovery {
     }
 
     /**
-     * What was brought back.
+     * The result of a recovery.
      *
-     * @param lastZxid the newest zxid, 0 for an empty storage
-     * @param snapshotZxid the zxid of the snapshot it began with, 0 for none
-     * @param replayed transactions taken from the log
-     * @param replayedBytes their bytes
-     * @param snapshotMillis how long it took until the snapshot was there
-     * @param tookMillis how long it took altogether
-     * @param inStep whether the tree is the one that was recorded, as far as its digests tell
+     * @param lastZxid the newest zxid, or 0 for an empty storage
+     * @param snapshotZxid the zxid of the loaded snapshot, or 0 if there was none
+     * @param replayed the number of transactions replayed from the log
+     * @param replayedBytes the total size of these transactions
+     * @param snapshotMillis the time taken to load the snapshot
+     * @param tookMillis the total recovery time
+     * @param inStep whether the tree matches the recorded one, as far as the digests show
      */
     public record Recovered(
             DataTree tree,
@@ -84,10 +86,9 @@ public final class Recovery {
             long snapshotMillis,
             long tookMillis,
             boolean inStep) {
-        /** One line for the log. */
+        /** Returns a one-line summary for the server log. */
         public String text() {
-            // Not by a format: the first one of a process brings in the data of locales, for a tenth of the time of a
-            // start.
+            // Avoids String.format, whose first call loads locale data and takes a tenth of the startup time.
             return "zxid 0x" + Long.toHexString(lastZxid) + ", " + tree.nodeCount() + " znodes, " + sessions.size()
                     + " sessions (snapshot 0x" + Long.toHexString(snapshotZxid) + ", " + replayed
                     + " transactions replayed) in " + tookMillis + " ms";
@@ -95,8 +96,10 @@ public final class Recovery {
     }
 
     /**
-     * @throws CorruptStorageException when the history has a hole or no beginning
-     * @throws StorageException when the storage cannot be read, and what can be is not everything
+     * Recovers the state from the storage.
+     *
+     * @throws CorruptStorageException if the history has a gap or its beginning is missing
+     * @throws StorageException if a read fails and the readable data is incomplete
      */
     public Recovered recover() {
         long began = clock.monotonicMillis();
@@ -124,14 +127,15 @@ public final class Recovery {
     private record Base(DataTree tree, SessionTable<ClientConnection> sessions, long zxid) {}
 
     /**
-     * A snapshot in whose place an older one is taken.
+     * A snapshot that was skipped in favor of an older one.
      *
-     * @param unreadable why it could not be read, as when the disk fails; {@code null} when its content is damaged
+     * @param unreadable the read error, such as a disk failure, or {@code null} if the content is corrupt
      */
     private record PassedOver(long zxid, @Nullable StorageException unreadable) {
         /**
-         * Whether it proves a transaction that the log may lack. Counter 0 is the start of an epoch, and none. But one that is there and cannot be
-         * read may be a leader's, and stand for everything before that epoch.
+         * Returns whether this snapshot shows that a transaction with its zxid existed. A zxid with counter 0 marks the
+         * start of an epoch and is not a transaction. However, an unreadable snapshot with such a zxid may have come
+         * from a leader and may be the only copy of the history before that epoch.
          */
         boolean isProof() {
             return Zxid.counter(zxid) != 0 || unreadable != null;
@@ -162,7 +166,7 @@ public final class Recovery {
         return null;
     }
 
-    /** The log has to go on where the snapshot ends, or begin at the beginning. */
+    /** Verifies that the log continues where the snapshot ends or, without a snapshot, starts at the beginning. */
     private void requireContinuation(long snapshotZxid) {
         long first = storage.log().firstZxid();
         boolean isBetween = passedOver.stream().anyMatch(each -> each.zxid > snapshotZxid && each.zxid < first);
@@ -174,7 +178,10 @@ public final class Recovery {
         }
     }
 
-    /** Says what is missing, or why it could not be read where that is the reason: then nothing need be restored. */
+    /**
+     * Returns the exception for missing data. If a snapshot was unreadable, returns that error instead, because the
+     * data may be intact and need no restore.
+     */
     private StorageException refusal(String missing) {
         CorruptStorageException refusal = new CorruptStorageException(storage.location() + ": " + missing);
         for (PassedOver each : passedOver) {
@@ -212,7 +219,7 @@ public final class Recovery {
         return replayed;
     }
 
-    /** A snapshot that was passed over still proves, by its zxid, a transaction that the log may lack. */
+    /** Fails if a skipped snapshot shows that the log lacks a transaction between two zxids. */
     private void requireNothingBetween(long previous, long next) {
         for (PassedOver each : passedOver) {
             if (each.zxid > previous && each.zxid < next && each.isProof()) {
@@ -254,7 +261,7 @@ public final class Recovery {
         }
     }
 
-    /** Takes a snapshot in. */
+    /** Loads a snapshot into a tree and a session table. */
     private final class Loading implements SnapshotSink {
         private final DataTree tree;
         private final SessionTable<ClientConnection> sessions;
@@ -277,7 +284,7 @@ public final class Recovery {
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            // The storage may use its buffer and its list again.
+            // Copy the data and the ACL, because the storage may reuse its buffer and its list.
             byte[] bytes = TreeLoader.copyOf(data);
             List<Acl> entries = List.copyOf(acl);
             work.add(() -> loader.take(path, bytes, entries, stat), path.length() + (bytes == null ? 0 : bytes.length));

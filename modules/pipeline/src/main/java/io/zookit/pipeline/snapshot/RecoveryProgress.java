@@ -2,7 +2,7 @@ package io.zookit.pipeline.snapshot;
 
 import io.zookit.model.Zxid;
 
-/** How far the stored state has been read. One thread reads it; any thread may look. */
+/** The progress of a recovery. One thread updates it, and any thread may read it. */
 public final class RecoveryProgress {
     private volatile long snapshotZxid;
     private volatile long lastZxid;
@@ -10,23 +10,23 @@ public final class RecoveryProgress {
     private volatile long transactions;
     private volatile long zxid;
 
-    /** Nothing has been read. */
+    /** Creates an instance that shows no progress. */
     public RecoveryProgress() {}
 
-    /** The log is known to end with this zxid. */
+    /** Starts a recovery whose log ends at the given zxid. */
     public void begin(long logZxid) {
         lastZxid = logZxid;
         transactions = 0;
         zxid = 0;
     }
 
-    /** A snapshot is being read. */
+    /** Records that loading of a snapshot has started. */
     public void snapshot(long ofZxid) {
         snapshotZxid = ofZxid;
         znodes = 0;
     }
 
-    // Only one thread writes, so a step of two parts loses nothing.
+    // The non-atomic increments are safe because there is only one writer.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     public void znode() {
         znodes++;
@@ -38,7 +38,7 @@ public final class RecoveryProgress {
         zxid = ofZxid;
     }
 
-    /** One line for people. */
+    /** Returns a one-line, human-readable description of the progress. */
     public String text() {
         String snapshot = snapshotZxid == 0 ? "" : znodes + " znodes of the snapshot of " + Zxid.text(snapshotZxid);
         String log = transactions == 0

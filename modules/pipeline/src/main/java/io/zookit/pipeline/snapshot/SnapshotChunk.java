@@ -8,14 +8,17 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Some znodes of a snapshot, captured by the owner of the state and written by the snapshot thread. It holds references only. */
+/**
+ * A batch of znodes that the state thread captures and the snapshot thread writes. It holds references to the znode
+ * data, not copies.
+ */
 public final class SnapshotChunk implements NodeCapture {
-    /** Znodes in a full chunk. */
+    /** The number of znodes in a full chunk. */
     static final int NODES = 512;
 
     private final List<Captured> nodes = new ArrayList<>(NODES);
 
-    /** An empty one. */
+    /** Creates an empty chunk. */
     public SnapshotChunk() {}
 
     private record Captured(

@@ -1,10 +1,10 @@
 package io.zookit.pipeline.snapshot;
 
 /**
- * When snapshots are taken, and what is done with them.
+ * The options for taking and retaining snapshots.
  *
- * @param policy when one is due
- * @param retained how many stay when a new one was written, 0 to keep all and purge nothing
- * @param digest whether they carry the digest of the tree
+ * @param policy determines when a snapshot is due
+ * @param retained the number of snapshots to keep after writing a new one, or 0 to disable purging
+ * @param digest whether snapshots include the tree digest
  */
 public record SnapshotOptions(SnapshotPolicy policy, int retained, boolean digest) {}

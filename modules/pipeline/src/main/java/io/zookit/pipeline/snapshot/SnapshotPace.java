@@ -3,20 +3,23 @@ package io.zookit.pipeline.snapshot;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shares processor and disk between a snapshot and clients. The tree is walked in short slices. In an idle server one follows the other. In a
- * busy one the walk rests after each, so that the snapshot takes longer and requests hardly do.
+ * Throttles a snapshot so that it shares the CPU and the disk with client requests. The tree is traversed in short time
+ * slices. An idle server runs the slices back to back. A busy server pauses after each one, so the snapshot takes
+ * longer but request latency barely changes.
  */
 final class SnapshotPace {
-    /** The longest the owner walks in one turn. */
+    /** The longest time that the state thread traverses the tree in one cycle. */
     static final long SLICE_NANOS = 250_000;
 
-    /** How many times as long as its slice a rest is. Writing the znodes of a slice takes about as much processor time again. */
+    /**
+     * The ratio of a pause to the preceding slice. Writing the slice's znodes takes about one more slice of CPU time.
+     */
     private static final int REST_PER_SLICE = 30;
 
-    /** A slice in which the whole process stood still is no reason for a long rest. */
+    /** The longest pause, so that a slice during which the whole process was stalled does not cause a long one. */
     private static final long REST_MILLIS_MAX = 30;
 
-    /** How long a server counts as busy after a request. Longer than a sync, during which all clients may wait. */
+    /** How long the server is considered busy after a request. Longer than a log sync, which all clients may await. */
     private static final long BUSY_MILLIS = 20;
 
     private long lastWork;
@@ -24,9 +27,9 @@ final class SnapshotPace {
     private long restEndMillis = Long.MIN_VALUE;
 
     /**
-     * A turn ends.
+     * Records at the end of a cycle whether the server is busy.
      *
-     * @param work a number that changes with each request and each transaction
+     * @param work a counter that changes with each request and each transaction
      */
     void turnEnds(long nowMillis, long work) {
         if (work != lastWork) {
@@ -35,13 +38,13 @@ final class SnapshotPace {
         }
     }
 
-    /** A slice has ended. */
+    /** Records the end of a slice and computes the pause that follows it. */
     void walked(long nowMillis, long tookNanos) {
         restEndMillis =
                 nowMillis + Math.min(REST_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(REST_PER_SLICE * tookNanos));
     }
 
-    /** From when on the next slice may be walked. */
+    /** Returns the earliest time for the next slice. */
     long nextSliceMillis() {
         return Math.min(restEndMillis, busyEndMillis);
     }

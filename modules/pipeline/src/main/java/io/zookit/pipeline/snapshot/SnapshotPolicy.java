@@ -1,40 +1,41 @@
 package io.zookit.pipeline.snapshot;
 
 /**
- * When a snapshot is due. A snapshot writes all data to save replaying the log, so it pays when the log has outgrown the data: then
- * a server writes half as much to snapshots as to the log, however large the tree, and a restart replays twice what it loads at most.
+ * Determines when a snapshot is due. A snapshot writes all data in order to shorten log replay, so it pays off once the
+ * log is larger than the data. With {@code outgrowsData}, a server writes half as much to snapshots as to the log, and
+ * a restart replays at most twice as much as it loads.
  *
- * @param transactions logged since the last snapshot, at least; a random point of the second half is taken, so that the members of
- *     an ensemble do not all write at once
- * @param logBytes logged since the last snapshot, at least
- * @param outgrowsData whether the log must also have become twice as large as the data, or {@link #LOG_BYTES_MAX}
+ * @param transactions the number of transactions between snapshots. The actual threshold is chosen at random
+ *     between half of this value and the full value, so that ensemble members do not all write at once.
+ * @param logBytes the minimum number of bytes logged since the last snapshot
+ * @param outgrowsData whether the log must also reach twice the size of the data, or {@link #LOG_BYTES_MAX}
  */
 public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsData) {
-    /** A log this long is reason enough, whatever the size of the data. */
+    /** The log size at which the log is considered to have outgrown data of any size. */
     public static final long LOG_BYTES_MAX = 4L << 30;
 
-    /** How many times as long as the data the log becomes. */
+    /** The ratio of log size to data size at which the log has outgrown the data. */
     private static final int GROWTH = 2;
 
     private static final long LOG_BYTES_MIN = 256L << 20;
 
-    /** Exactly by the number of transactions: what an operator who sets {@code snapCount} asks for. */
+    /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */
     public static SnapshotPolicy byTransactions(int transactions) {
         return new SnapshotPolicy(transactions, 0, false);
     }
 
-    /** When the log has outgrown the data, and not before it is worth it. */
+    /** Returns a policy that also requires the log to reach a minimum size and to outgrow the data. */
     public static SnapshotPolicy byGrowth(int transactions) {
         return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true);
     }
 
     /**
-     * Whether a snapshot is due.
+     * Returns whether a snapshot is due.
      *
-     * @param transactionsWanted the point that was drawn
-     * @param transactionsLogged since the last snapshot
-     * @param bytesLogged since the last snapshot
-     * @param dataBytes about what a snapshot would write
+     * @param transactionsWanted the randomly chosen transaction threshold
+     * @param transactionsLogged the number of transactions logged since the last snapshot
+     * @param bytesLogged the number of bytes logged since the last snapshot
+     * @param dataBytes the estimated size of a snapshot
      */
     public boolean isDue(int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes) {
         return transactionsLogged >= transactionsWanted
@@ -42,7 +43,7 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
                 && (!outgrowsData || hasOutgrown(bytesLogged, dataBytes));
     }
 
-    /** Whether a log of so many bytes has outgrown the data. */
+    /** Returns whether a log of the given size has outgrown the data. */
     static boolean hasOutgrown(long bytesLogged, long dataBytes) {
         return bytesLogged >= Math.min(GROWTH * dataBytes, LOG_BYTES_MAX);
     }

@@ -12,9 +12,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a tree of a snapshot that comes from elsewhere, beside the one there is. One thread. */
+/** Loads an external snapshot into a separate tree, alongside the live one. Not thread-safe. */
 public final class SnapshotTree implements SnapshotSink {
-    /** About what a znode takes in memory beside its path and data. */
+    /** The estimated memory of a znode in addition to its path and data. */
     private static final int BYTES_PER_ZNODE = 200;
 
     private final DataTree tree;
@@ -23,8 +23,10 @@ public final class SnapshotTree implements SnapshotSink {
     private boolean ended;
 
     /**
-     * @param tree an empty one
-     * @param bytesMax how much memory it may take
+     * Creates a loader.
+     *
+     * @param tree an empty tree to load into
+     * @param bytesMax the maximum memory that the tree may use
      */
     public SnapshotTree(DataTree tree, long bytesMax) {
         this.tree = tree;
@@ -32,14 +34,14 @@ public final class SnapshotTree implements SnapshotSink {
         this.bytesMax = bytesMax;
     }
 
-    /** About what a tree takes in memory. */
+    /** Returns the estimated memory of a tree in bytes. */
     public static long bytesOf(DataTree tree) {
         return tree.approximateDataBytes() + (long) tree.nodeCount() * BYTES_PER_ZNODE;
     }
 
     @Override
     public void session(long id, int timeoutMillis) {
-        // Its client is not here.
+        // Ignored, because the session's client does not belong to this server.
     }
 
     @Override
@@ -62,9 +64,9 @@ public final class SnapshotTree implements SnapshotSink {
     }
 
     /**
-     * The tree.
+     * Completes loading and returns the tree.
      *
-     * @throws CorruptStorageException when the snapshot was no whole state
+     * @throws CorruptStorageException if the snapshot is truncated or inconsistent
      */
     public DataTree finish() {
         if (!ended) {

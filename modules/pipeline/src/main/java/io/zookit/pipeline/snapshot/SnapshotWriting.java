@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One snapshot on its way to the storage, chunk by chunk. A failure costs this snapshot and nothing else: the log still holds everything.
+ * The background job that writes one snapshot to the storage, chunk by chunk. A failure loses only this snapshot,
+ * because the log still holds all transactions.
  */
 final class SnapshotWriting implements Workers.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriting.class);
@@ -41,12 +42,15 @@ final class SnapshotWriting implements Workers.Job {
     private volatile boolean aborted;
     private volatile boolean over;
 
-    // The worker's.
+    // The following fields are used only by the worker.
     private @Nullable SnapshotWriter writer;
     private long beganMillis;
 
     /**
-     * @param read snapshots that this process has read from end to end; the worker's
+     * Creates the job.
+     *
+     * @param read the zxids of the snapshots that this process has verified by reading them; used only by the
+     *     worker
      */
     SnapshotWriting(
             Storage storage,
@@ -69,10 +73,10 @@ final class SnapshotWriting implements Workers.Job {
         this.announceTaken = announceTaken;
     }
 
-    /** A session as it stands in the snapshot. */
+    /** A session as stored in the snapshot. */
     record OpenSession(long id, int timeoutMillis) {}
 
-    /** Begins. It is over at once when the system has no thread left, which must not end the owner of the state. */
+    /** Starts the job. If no thread can be created, the snapshot fails without affecting the state thread. */
     void start(Workers workers) {
         try {
             worker = workers.begin("snapshot", this);
@@ -87,29 +91,29 @@ final class SnapshotWriting implements Workers.Job {
         LOG.error("snapshot of zxid 0x{} failed; the log still holds everything", Long.toHexString(zxid), failure);
     }
 
-    /** The digest of the whole tree at the snapshot's zxid. */
+    /** Sets the digest of the tree at the snapshot's zxid. */
     void digest(@Nullable Long value) {
         digest = value;
     }
 
-    /** Adds znodes. */
+    /** Queues a chunk for writing. */
     void add(SnapshotChunk chunk) {
         chunks.add(chunk);
         wake();
     }
 
-    /** Chunks not written yet. */
+    /** Returns the number of queued chunks. */
     int waiting() {
         return chunks.size();
     }
 
-    /** Everything was added. */
+    /** Signals that all chunks have been queued. */
     void finish() {
         complete = true;
         wake();
     }
 
-    /** Gives it up. */
+    /** Aborts the snapshot. */
     void abort() {
         aborted = true;
         wake();
@@ -121,7 +125,7 @@ final class SnapshotWriting implements Workers.Job {
         }
     }
 
-    /** Whether it has ended, one way or the other. */
+    /** Returns whether the job has ended, successfully or not. */
     boolean isOver() {
         return over;
     }
@@ -161,7 +165,7 @@ final class SnapshotWriting implements Workers.Job {
         }
     }
 
-    /** Writes the next chunk; returns false when it was the last. */
+    /** Writes the next chunk, if there is one. Returns false once the snapshot is complete. */
     private boolean write() {
         SnapshotWriter current = writer;
         if (current == null) {
@@ -190,14 +194,15 @@ final class SnapshotWriting implements Workers.Job {
         statistics.snapshotMillis().add(took);
         statistics.snapshotWritten(new SnapshotAt(zxid, clock.wallMillis()));
         LOG.info("snapshot of zxid 0x{} written in {} ms", Long.toHexString(zxid), took);
-        // First, since learners may wait for it, and a purge reads whole snapshots.
+        // Notify before purging: learners may be waiting for this snapshot, and a purge reads whole snapshots.
         announceTaken.run();
         purge();
     }
 
     /**
-     * What cannot be deleted costs room, and not the snapshot that was just written. As long as there are fewer sound snapshots than stay, the whole
-     * log stays too: it brings back what a snapshot had that is damaged by the next start.
+     * Deletes old snapshots and logs. A failure wastes disk space but does not affect the new snapshot. While there are
+     * fewer valid snapshots than the retention count, the whole log is kept, so that the next startup can recover even
+     * if a snapshot has become corrupt.
      */
     private void purge() {
         try {
@@ -216,10 +221,11 @@ final class SnapshotWriting implements Workers.Job {
     }
 
     /**
-     * Reads the snapshots that are to stay, as the storage does before it purges. Here it can be given up: the consensus waits for the end of
-     * this worker when the leader is lost.
+     * Verifies the snapshots to be retained by reading them, as the storage does before it purges. Unlike the storage's
+     * check, this one can be aborted, which matters because the consensus waits for this worker when the leader is
+     * lost.
      *
-     * @return how many of them are sound; 0 when it was given up, and the next snapshot purges
+     * @return the number of valid snapshots, or 0 if aborted, in which case the next snapshot purges
      */
     private int readKeptOnes() {
         List<Long> newest = storage.snapshots().zxids();
@@ -235,7 +241,7 @@ final class SnapshotWriting implements Workers.Job {
             } catch (CancellationException leaderLost) {
                 return 0;
             } catch (StorageException damaged) {
-                // The purge says so, and keeps an older one in its place.
+                // The purge reports this and retains an older snapshot instead.
                 LOG.debug("snapshot of zxid 0x{} cannot be read", Long.toHexString(kept), damaged);
             }
         }
@@ -243,7 +249,7 @@ final class SnapshotWriting implements Workers.Job {
         return aborted ? 0 : sound;
     }
 
-    /** Takes everything, until this is given up. */
+    /** A sink that discards its input and throws once the job is aborted. */
     private final class Reading implements SnapshotSink {
         @Override
         public void session(long id, int timeoutMillis) {}

@@ -24,20 +24,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a snapshot now and then, without stopping the server: the owner of the state walks the tree in slices of a bounded time
- * between requests, and a worker writes what was captured. A znode that changes during the walk is captured in its old
- * form first, so a snapshot is exactly the state after one zxid.
+ * Takes periodic snapshots without pausing the server. The state thread traverses the tree in short time slices between
+ * requests, and a worker writes the captured znodes. A znode that changes during the traversal is captured before the
+ * change, so a snapshot is exactly the state at one zxid.
  */
 public final class Snapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
-    /** Znodes between two looks at the clock. */
+    /** The number of znodes traversed between two reads of the clock. */
     private static final int STEP_NODES = 64;
-    /** Full chunks that wait for the writer before the walk pauses. */
+    /** The number of chunks queued for the writer at which the traversal pauses. */
     private static final int CHUNKS_WAITING_MAX = 32;
-    /** About what a znode takes in a snapshot beside its path and data. */
+    /** The estimated size of a znode in a snapshot, in addition to its path and data. */
     private static final int BYTES_PER_NODE = 80;
-    /** Chunks of changed znodes that may pile up on top while the walk is paused; beyond it the snapshot is given up. */
+    /** The most chunks of changed znodes that may accumulate during a pause before the snapshot is aborted. */
     private static final int CHUNKS_PILED_MAX = 512;
 
     private static final long NOT_WANTED = Long.MAX_VALUE;
@@ -61,14 +61,14 @@ public final class Snapshots implements AutoCloseable {
     private long bytesToCapture;
     private @Nullable SnapshotWalk walk;
     private long wantedZxid = NOT_WANTED;
-    /** Whether the snapshot that is being taken was begun for a learner or an operator. */
+    /** Whether the snapshot in progress was requested for a learner or by an operator. */
     private boolean awaited;
 
     private final SnapshotPace pace = new SnapshotPace();
-    /** What is being written, and whether anything may be: also asked by the thread that changes the storage. */
+    /** Guards starting and suspending snapshots, since the thread that modifies the storage can suspend them. */
     private final Object starting = new Object();
 
-    /** The snapshots that a worker has read from end to end. Owned by the one there is. */
+    /** The zxids of the snapshots that were verified by reading them. Used only by the current worker. */
     private final Set<Long> read = new HashSet<>();
 
     private boolean suspended;
@@ -77,11 +77,13 @@ public final class Snapshots implements AutoCloseable {
     private final ArrayDeque<SnapshotChunk> piled = new ArrayDeque<>();
 
     /**
-     * @param freeSpace knows whether a snapshot fits on the disk
-     * @param logged how much the log holds since the snapshot it was recovered with
-     * @param rollLog has the log start a new file
-     * @param announce has the owner take another turn
-     * @param announceTaken told when a snapshot has been completed, by the worker that wrote it
+     * Creates the snapshot scheduler.
+     *
+     * @param freeSpace determines whether a snapshot fits on the disk
+     * @param logged counts what was logged since the snapshot from which the server recovered
+     * @param rollLog requests a new log file
+     * @param announce schedules a cycle of the state thread
+     * @param announceTaken called by the worker when it has completed a snapshot
      */
     public Snapshots(
             ServerContext server,
@@ -109,13 +111,13 @@ public final class Snapshots implements AutoCloseable {
         this.transactionsWanted = drawNext();
     }
 
-    /** At a random point of the second half, so that the members of an ensemble do not all write at once. */
+    /** Picks a threshold between half and all of the configured count, so that members do not all write at once. */
     private int drawNext() {
         int half = Math.max(1, options.policy().transactions() / 2);
         return half + random.nextInt(half);
     }
 
-    /** The owner's turn ends: goes on with a snapshot, or begins one when it is due. */
+    /** Continues the snapshot in progress, or starts one if it is due. Called at the end of each cycle. */
     public void turnEnds(long nowMillis) {
         keepRoom();
         if (walk != null) {
@@ -128,15 +130,15 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /**
-     * A learner or an operator needs a snapshot now.
+     * Requests a snapshot as soon as possible, for a learner or an operator.
      *
-     * @param atLeastZxid the state may not be older
+     * @param atLeastZxid the zxid that must be applied before the snapshot starts
      */
     public void want(long atLeastZxid) {
         wantedZxid = atLeastZxid;
     }
 
-    /** Whether none is being taken, nor wanted. */
+    /** Returns whether no snapshot is in progress or requested. */
     public boolean isAtRest() {
         SnapshotWriting current = writing;
         return walk == null && wantedZxid == NOT_WANTED && (current == null || current.isOver());
@@ -147,17 +149,20 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /**
-     * The state was built anew.
+     * Resets the counters that trigger a snapshot, after a state reload.
      *
-     * @param replayed transactions that a restart would replay as well
-     * @param replayedBytes their bytes
+     * @param replayed the number of transactions that the reload replayed, as a restart would
+     * @param replayedBytes their total size
      */
     public void restart(long replayed, long replayedBytes) {
         transactionsBefore = logged.transactions() - replayed;
         bytesBefore = logged.bytes() - replayedBytes;
     }
 
-    /** No snapshot is being written when this returns, nor begun until {@link #resume}. The thread of the consensus. */
+    /**
+     * Aborts the snapshot in progress, waits for its worker to end, and prevents new snapshots until {@link #resume} is
+     * called. Called by the consensus thread.
+     */
     public void suspend() {
         SnapshotWriting current;
         synchronized (starting) {
@@ -170,14 +175,14 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Snapshots may be written again. The thread of the consensus. */
+    /** Allows snapshots again. Called by the consensus thread. */
     public void resume() {
         synchronized (starting) {
             suspended = false;
         }
     }
 
-    /** What is captured and not on the disk yet is little; the rest of the floor is enough for it. */
+    /** Reserves disk space for the znodes not yet captured. The floor covers the few captured but unwritten ones. */
     private void keepRoom() {
         SnapshotWriting current = writing;
         if (current != null) {
@@ -195,7 +200,7 @@ public final class Snapshots implements AutoCloseable {
         return dataBytes(state);
     }
 
-    /** About what a snapshot of a state takes. */
+    /** Returns the estimated size of a snapshot of the given state. */
     public static long dataBytes(ReplicaState state) {
         return state.tree().approximateDataBytes() + (long) state.tree().nodeCount() * BYTES_PER_NODE;
     }
@@ -234,7 +239,7 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Hands over what was captured, and walks one slice when it is time for that. */
+    /** Passes the captured chunks to the worker, and traverses one slice if it is due. */
     private void goOn(SnapshotWalk walking, long nowMillis) {
         SnapshotWriting current = Objects.requireNonNull(writing, "writing");
         handOver(current);
@@ -254,7 +259,10 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Whether the walk takes no rests: the snapshot is waited for, the disk needs a purge, or the log outgrows it. */
+    /**
+     * Returns whether to traverse without pauses: a caller is waiting for the snapshot, disk space is low, or the log
+     * has already outgrown the data again.
+     */
     private boolean isUrgent() {
         return awaited
                 || wantedZxid != NOT_WANTED
@@ -262,7 +270,7 @@ public final class Snapshots implements AutoCloseable {
                 || SnapshotPolicy.hasOutgrown(logged.bytes() - bytesBefore, dataBytes());
     }
 
-    /** When the walk goes on after a rest, in milliseconds of the monotonic clock. */
+    /** Returns when the traversal resumes after a pause, in milliseconds of the monotonic clock. */
     public long nextDeadlineMillis(long nowMillis) {
         return walk != null && nowMillis < pace.nextSliceMillis() ? pace.nextSliceMillis() : Long.MAX_VALUE;
     }
@@ -282,7 +290,7 @@ public final class Snapshots implements AutoCloseable {
                 return;
             }
         }
-        // The writer is behind: it announces when it has taken something.
+        // The writer is behind. It schedules a cycle when it has written a chunk.
     }
 
     private void finish(SnapshotWriting current) {
@@ -315,13 +323,13 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Ends a snapshot that is being written, without a trace, and waits for that. After the owner's last turn. */
+    /** Aborts and discards the snapshot in progress, and waits for its worker. Call after the last cycle. */
     @Override
     public void close() {
         suspend();
     }
 
-    /** Captures by the walk, and by changes ahead of it. */
+    /** Receives the znodes that the traversal visits, and those that change before it reaches them. */
     private final class Capture implements NodeCapture {
         @Override
         public void node(

@@ -4,10 +4,10 @@ import io.zookit.pipeline.log.FreeSpaceStep;
 import io.zookit.pipeline.log.LogStage;
 
 /**
- * What writes to the storage, and watches over its room.
+ * The components that write to the storage and monitor its free space.
  *
- * @param log writes and forces the log
+ * @param log appends to the transaction log and syncs it
  * @param snapshots writes snapshots
- * @param freeSpace refuses writes before the disk is full
+ * @param freeSpace detects low disk space, so that writes are rejected before the disk is full
  */
 public record StorageSteps(LogStage log, Snapshots snapshots, FreeSpaceStep freeSpace) {}

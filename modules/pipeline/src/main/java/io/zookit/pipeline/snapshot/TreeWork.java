@@ -12,21 +12,22 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The changes that a recovery makes to its tree, done in order. The first ones are done at once. With much data a second thread does the rest,
- * while the caller reads and decodes what follows. The caller may look at the tree only after {@link #finish}.
+ * Applies the changes of a recovery to its tree, in order. The first changes run on the calling thread. If there are
+ * many, a second thread applies the rest while the caller reads and decodes ahead. The caller may access the tree only
+ * after {@link #finish}.
  */
 final class TreeWork implements AutoCloseable {
-    /** For fewer changes a thread does not pay. */
+    /** The number of changes that run on the calling thread. A second thread does not pay off for fewer. */
     static final int CHANGES_AT_ONCE = 50_000;
 
     private static final int BATCH_CHANGES_MAX = 1 << 10;
     private static final int BATCH_BYTES_MAX = 256 << 10;
-    /** How far the caller may be ahead. */
+    /** The number of batches that the caller may be ahead of the second thread. */
     private static final int BATCHES_MAX = 8;
 
-    /** Makes its thread for the first batch. */
+    /** Creates its thread when the first batch is submitted. */
     private final ExecutorService thread;
-    /** Oldest first. Each one runs only if those before it have succeeded. */
+    /** The submitted batches, oldest first. Each runs only if all earlier ones succeeded. */
     private final ArrayDeque<CompletableFuture<Void>> given = new ArrayDeque<>();
 
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
@@ -40,9 +41,9 @@ final class TreeWork implements AutoCloseable {
     }
 
     /**
-     * Adds a change. Throws what this one or an earlier one has thrown.
+     * Adds a change. Rethrows any exception from this change or an earlier one.
      *
-     * @param bytes about what it keeps in memory until it is done
+     * @param bytes the estimated memory that the change retains until it is applied
      */
     void add(Runnable change, int bytes) {
         if (doneAtOnce < CHANGES_AT_ONCE) {
@@ -72,12 +73,12 @@ final class TreeWork implements AutoCloseable {
         try {
             thread.execute(work);
         } catch (OutOfMemoryError noThread) {
-            // The second thread only makes it faster.
+            // The second thread is only an optimization.
             work.run();
         }
     }
 
-    /** Waits until all changes are done. Throws what one of them has thrown. */
+    /** Waits until all changes are applied, and rethrows any exception from them. */
     void finish() {
         await(newest);
         batch.forEach(Runnable::run);
@@ -95,11 +96,11 @@ final class TreeWork implements AutoCloseable {
         }
     }
 
-    /** Ends the second thread. It touches the tree no more when this returns. */
+    /** Stops the second thread. It no longer accesses the tree once this method returns. */
     @Override
     public void close() {
         if (!newest.isDone()) {
-            // The caller gives the tree up for a failure of its own.
+            // Ignore further failures, because the caller is already discarding the tree after one of its own.
             newest.exceptionally(further -> null).join();
         }
         thread.shutdown();

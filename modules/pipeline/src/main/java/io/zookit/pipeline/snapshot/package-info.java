@@ -1,6 +1,6 @@
 /**
- * Snapshots: {@link io.zookit.pipeline.snapshot.Snapshots} takes one while requests go on, {@link io.zookit.pipeline.snapshot.Recovery} builds the
- * state from the newest and the log after it.
+ * Snapshots and recovery. {@link io.zookit.pipeline.snapshot.Snapshots} takes snapshots while the server processes
+ * requests. {@link io.zookit.pipeline.snapshot.Recovery} rebuilds the state from the newest snapshot and the log.
  */
 @NullMarked
 package io.zookit.pipeline.snapshot;

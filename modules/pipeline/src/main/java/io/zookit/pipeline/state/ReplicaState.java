@@ -9,7 +9,10 @@ import io.zookit.tree.PendingTree;
 import io.zookit.watch.WatchTable;
 import org.jspecify.annotations.Nullable;
 
-/** The replicated state, and what hangs on it. Touched only by the thread that has the turn. */
+/**
+ * The replicated state (tree and global sessions) and the local state that depends on it (pending changes, local
+ * sessions and watches). Not thread-safe; used only by the state thread.
+ */
 public final class ReplicaState {
     private DataTree tree;
     private PendingTree pending;
@@ -18,9 +21,9 @@ public final class ReplicaState {
     private final WatchTable<Caller> watches;
 
     /**
-     * The state around a recovered tree and session table.
+     * Creates the state from a recovered tree and session table.
      *
-     * @param hashSalt a random number, so that no client can choose paths that collide
+     * @param hashSalt a random value that prevents clients from choosing paths with colliding hashes
      */
     public ReplicaState(DataTree tree, SessionTable<ClientConnection> sessions, long hashSalt) {
         this.tree = tree;
@@ -29,41 +32,41 @@ public final class ReplicaState {
         this.watches = new WatchTable<>(hashSalt);
     }
 
-    /** Takes another tree and session table in the place of those there were. */
+    /** Replaces the tree and the table of global sessions, and discards the pending changes. */
     public void replace(DataTree otherTree, SessionTable<ClientConnection> otherSessions) {
         tree = otherTree;
         pending = new PendingTree(otherTree);
         sessions = otherSessions;
     }
 
-    /** The committed tree. */
+    /** Returns the committed tree. */
     public DataTree tree() {
         return tree;
     }
 
-    /** The tree after everything proposed. */
+    /** Returns a view of the tree that includes all proposed transactions. */
     public PendingTree pending() {
         return pending;
     }
 
-    /** The sessions that all members know; all sessions of a server without others. */
+    /** Returns the global sessions. On a standalone server, all sessions are global. */
     public SessionTable<ClientConnection> sessions() {
         return sessions;
     }
 
-    /** Sessions of this server's clients that the ensemble does not know, or not yet. */
+    /** Returns the local sessions of this server, which are not replicated, or not yet. */
     public SessionTable<ClientConnection> localSessions() {
         return localSessions;
     }
 
-    /** A session, local or known to all members; {@code null} when this server does not. */
+    /** Returns the global or local session with the given id, or {@code null} if this server has neither. */
     @Nullable
     public Session<ClientConnection> findSession(long sessionId) {
         Session<ClientConnection> session = sessions.find(sessionId);
         return session == null ? localSessions.find(sessionId) : session;
     }
 
-    /** Who wants to know of what. */
+    /** Returns the watches that clients have registered. */
     public WatchTable<Caller> watches() {
         return watches;
     }

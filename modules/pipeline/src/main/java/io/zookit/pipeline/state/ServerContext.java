@@ -4,11 +4,11 @@ import io.zookit.monitoring.Statistics;
 import io.zookit.spi.ServerClock;
 
 /**
- * What the steps of a server have in common.
+ * The objects that most pipeline components share.
  *
  * @param state the replicated state
- * @param role what this server is at the moment
+ * @param role the server's current role
  * @param clock the server's clock
- * @param statistics what the server counts about itself
+ * @param statistics the server's metrics
  */
 public record ServerContext(ReplicaState state, ServerRole role, ServerClock clock, Statistics statistics) {}

@@ -5,8 +5,10 @@ import io.zookit.spi.consensus.Role;
 import java.util.Locale;
 
 /**
- * What this server is at the moment. Changed by the owner of the state only; any thread may look. A client belongs to one term of a role;
- * {@code RoleStep} takes it over into the next one where it can.
+ * The server's current role. Only the state thread changes it; any thread may read the role.
+ *
+ * <p>Each role change starts a new <em>term</em>. A client connection belongs to one term, and {@code RoleStep} carries
+ * it over to the next where possible.
  */
 public final class ServerRole {
     private final boolean alone;
@@ -17,24 +19,26 @@ public final class ServerRole {
     private boolean fencesSessions;
 
     /**
-     * @param alone whether there is no ensemble
+     * Creates the role of a server that has no leader yet.
+     *
+     * @param alone whether the server is standalone
      */
     public ServerRole(boolean alone) {
         this.alone = alone;
     }
 
     /**
-     * Takes a role on.
+     * Changes the role, without session fencing.
      *
-     * @param next the role
-     * @param epoch the epoch it holds in
+     * @param next the new role
+     * @param epoch the epoch of the new role
      */
     public void become(Role next, long epoch) {
         become(next, epoch, false);
     }
 
     /**
-     * Takes a role on.
+     * Changes the role.
      *
      * @param fencing see {@link #fencesSessions}
      */
@@ -58,55 +62,61 @@ public final class ServerRole {
         return role;
     }
 
-    /** Whether this server has no ensemble and leads only itself. */
+    /** Returns whether this server is standalone. */
     public boolean isAlone() {
         return alone;
     }
 
-    /** Whether there is a leader, so that clients are served. */
+    /** Returns whether there is a leader, so that the server can serve clients. */
     public boolean serves() {
         return role != Role.LOOKING;
     }
 
-    /** Clients that want to read only are served without a leader, or are not any more. */
+    /** Enters or leaves read-only mode, which starts a new term. */
     public void readOnly(boolean served) {
         term++;
         readOnly = served;
     }
 
-    /** Counts the roles, and the times of reading only. Asked by the owner of the state. */
+    /**
+     * Returns the term, which increases with each change of role or of read-only mode. Call only on the state thread.
+     */
     public int term() {
         return term;
     }
 
-    /** Whether there is no leader, but clients that want to read only are served. */
+    /** Returns whether the server is in read-only mode, in which it serves read-only clients without a leader. */
     public boolean readsOnly() {
         return readOnly;
     }
 
-    /** Whether this server orders the writes: standalone, or as the leader of its ensemble. */
+    /** Returns whether this server orders writes, either standalone or as the leader of its ensemble. */
     public boolean leads() {
         return role == Role.LEADING;
     }
 
-    /** Whether writes go to another server. */
+    /** Returns whether this server forwards writes to a leader. */
     public boolean forwards() {
         return role == Role.FOLLOWING || role == Role.OBSERVING;
     }
 
-    /** Whether what arrives now may have to go to another server: as long as no leader is known, it may turn out to be another. */
+    /**
+     * Returns whether a request that arrives now may have to be forwarded. This includes the time during an election,
+     * which another server may win.
+     */
     public boolean mayForward() {
         return forwards() || (role == Role.LOOKING && !alone);
     }
 
-    /** The role by the word of ZooKeeper for it, {@code leading}. */
+    /** Returns ZooKeeper's name for the role, such as {@code leading}. */
     public String word() {
         return role.name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * How far the state reaches when nothing has been applied in this epoch yet: an ensemble agrees on everything before an epoch
-     * before it begins to serve in it, so a client that has seen the beginning of the epoch has seen no more than is here.
+     * Returns the zxid that marks the start of the current epoch. An ensemble agrees on all earlier transactions before
+     * it serves clients in an epoch. A client that has seen this zxid is therefore not ahead of this server, even if
+     * the server has applied nothing in the epoch yet.
      */
     public long epochZxid() {
         return firstZxid;

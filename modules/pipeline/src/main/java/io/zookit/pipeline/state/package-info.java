@@ -1,4 +1,4 @@
-/** What belongs to the owner of the state: the tree, what is proposed on top of it, sessions, watches, and the role of this server. */
+/** The data that the state thread owns: the tree, pending changes, sessions, watches and the server's role. */
 @NullMarked
 package io.zookit.pipeline.state;
 
