@@ -1,9 +1,9 @@
 package io.zookit.pipeline.ensemble;
 
 /**
- * What a member does with other servers.
+ * The components that exchange requests with other ensemble members.
  *
- * @param learner has the leader decide
- * @param leader decides for the learners
+ * @param learner forwards requests to the leader
+ * @param leader handles the requests that learners forward
  */
 public record EnsembleSteps(LearnerStep learner, LeaderStep leader) {}

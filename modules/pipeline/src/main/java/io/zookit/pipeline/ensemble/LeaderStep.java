@@ -35,11 +35,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the requests that learners send to the leader: turns each forwarded write into a transaction, restarts session timeouts, and tracks
- * which server owns each session. Runs on the owner of the state.
+ * Handles the requests that learners send to the leader: turns each forwarded write into a transaction, restarts
+ * session timeouts, and tracks which server owns each session.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class LeaderStep {
-    /** In the place of a learner's link: the session's client is connected to this server. */
+    /** Used instead of a learner's link id when the session's client is connected to this server. */
     private static final long HERE = Long.MIN_VALUE;
 
     private static final int UNKNOWN_TIMEOUT = 0;
@@ -65,21 +67,23 @@ public final class LeaderStep {
     private final Map<Long, Long> owners = new HashMap<>();
 
     /**
-     * Sessions that are proposed and not applied here yet: of learners' clients, and those that were local at this server. A quorum
-     * may be ahead of this server, and then such a client is already writing.
+     * The sessions whose creation is proposed but not yet applied here: those of learners' clients, and upgraded local
+     * sessions of this server. A quorum may be ahead of this server, so such a client may already be writing.
      */
     private final SessionTable<ClientConnection> opening = new SessionTable<>();
 
-    /** Sessions that go on at learners which do not know it yet, in the order of their zxids. */
+    /** The accepted revalidations whose response has not been sent, in zxid order. */
     private final ArrayDeque<GoingOn> goingOn = new ArrayDeque<>();
 
     private long revalidations;
 
-    /** Learners that ask about a session whose end is proposed. */
+    /** The learners that are revalidating a session whose close is proposed, by session id. */
     private final Map<Long, List<Long>> late = new HashMap<>();
 
     /**
-     * @param newSessions what new sessions are, at this server and so at all others
+     * Creates the handler.
+     *
+     * @param newSessions whether new sessions are global or local; assumed to be the same on all members
      */
     public LeaderStep(
             ServerContext server,
@@ -103,12 +107,13 @@ public final class LeaderStep {
     }
 
     /**
-     * A session that goes on at a learner. An observer hears of a write when it is committed, and goes by the number that the client has given it. Clients
-     * may begin to count anew on each connection, so what the last one has asked for comes first.
+     * An accepted revalidation whose response waits until {@code afterZxid} is applied. An observer receives a write
+     * only when it is committed, and matches it to a request by xid. Clients may restart their xids on each connection,
+     * so the writes of the previous connection must reach the learner before the session resumes.
      */
     private record GoingOn(long learner, long sessionId, long afterZxid) {}
 
-    /** A learner's client wants something. */
+    /** Queues a request that a learner has forwarded. */
     public void requested(long learner, ForwardedRequest request) {
         if (role.leads()) {
             if (request.opCode() == MoveRecords.OP_CODE) {
@@ -122,7 +127,7 @@ public final class LeaderStep {
         }
     }
 
-    /** Takes up what learners have asked for, as far as there are credits. */
+    /** Sends the revalidation responses that are due, and processes queued requests while proposal credits last. */
     public void work() {
         confirm();
         while (!waiting.isEmpty() && propose.hasCredit()) {
@@ -168,8 +173,9 @@ public final class LeaderStep {
     }
 
     /**
-     * What is known of a session that is not known here: where there are local sessions it may be one of the learner's, which answers
-     * for it. If it was one of this server's, it has ended.
+     * Returns a placeholder for an unknown session that may be a local session of the learner, which is responsible for
+     * validating it. Returns {@code null} if local sessions are disabled, or if this server issued the id, because the
+     * session has then ended.
      */
     private @Nullable Session<ClientConnection> localElsewhere(long sessionId) {
         return newSessions == NewSessions.GLOBAL || sessionId == 0 || ids.isOurs(sessionId)
@@ -192,18 +198,18 @@ public final class LeaderStep {
         return session == null ? opening.find(sessionId) : session;
     }
 
-    /** A local session of this server's is proposed, to become known to all. */
+    /** Registers a local session of this server whose upgrade is being proposed. */
     public void opening(Session<ClientConnection> session) {
         opening.add(session);
         isHere(session.id());
     }
 
-    /** Whether a session of a learner's client is about to begin. */
+    /** Returns whether the creation of a session is proposed but not yet applied. */
     public boolean isOpening(long sessionId) {
         return opening.find(sessionId) != null;
     }
 
-    /** A session has begun. */
+    /** Handles an applied session creation, and carries over a close that has already been proposed. */
     public void opened(Session<ClientConnection> session) {
         Session<ClientConnection> proposed = opening.remove(session.id());
         if (proposed != null && proposed.isClosing()) {
@@ -274,7 +280,7 @@ public final class LeaderStep {
         return owner != null && owner == HERE;
     }
 
-    /** How often a learner has asked whether a session may go on there, since the start. */
+    /** Returns the number of session revalidations and moves that learners have requested since startup. */
     public long revalidations() {
         return revalidations;
     }
@@ -321,7 +327,7 @@ public final class LeaderStep {
         }
     }
 
-    /** It has ended when that is committed, and not before. */
+    /** Delays the rejection until the close is committed, because the session has not ended before that. */
     private void awaitEnd(long learner, long sessionId) {
         late.computeIfAbsent(sessionId, unused -> new ArrayList<>()).add(learner);
     }
@@ -334,14 +340,14 @@ public final class LeaderStep {
         }
     }
 
-    /** A session goes on at this server. */
+    /** Records that a session's client is connected to this server. */
     public void isHere(long sessionId) {
         if (!role.isAlone()) {
             owners.put(sessionId, HERE);
         }
     }
 
-    /** A session has ended. */
+    /** Removes a closed session, and rejects the revalidations that were waiting for the close. */
     public void ended(long sessionId) {
         owners.remove(sessionId);
         List<Long> learners = late.remove(sessionId);
@@ -350,7 +356,7 @@ public final class LeaderStep {
         }
     }
 
-    /** Another role: learners ask another leader. */
+    /** Discards all state when the role ends. Learners send their requests to the next leader. */
     public void end() {
         waiting.clear();
         goingOn.clear();

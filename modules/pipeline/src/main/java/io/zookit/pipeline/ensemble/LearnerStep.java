@@ -29,8 +29,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner has its leader do, and what comes back: writes go away as they are and return as transactions, a sync returns when
- * everything before it is here, and a session goes on when the leader says so. Runs on the owner of the state.
+ * Forwards requests from a learner to its leader and matches the results. A write is forwarded unchanged and returns as
+ * a transaction. A sync completes when all earlier transactions have been applied here. A session resumes when the
+ * leader has confirmed it.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class LearnerStep {
     /** Without leases, the activity of a session is reported at most once in this many milliseconds. */
@@ -48,9 +51,9 @@ public final class LearnerStep {
     private final Statistics statistics;
     private final LeftWrites left;
     private final ArrayDeque<InFlight> syncs = new ArrayDeque<>();
-    /** Clients whose new session is not a transaction yet. */
+    /** The connections that are waiting for their session's creation to be applied, by session id. */
     private final Map<Long, ClientConnection> opening = new HashMap<>();
-    /** Clients who want to go on with a session. */
+    /** The connections that are waiting for the leader to revalidate their session, by session id. */
     private final Map<Long, ArrayDeque<Resuming>> resuming = new HashMap<>();
 
     public LearnerStep(ServerContext server, EnsembleConsensus consensus, ProposeStage propose, AnswerStep answers) {
@@ -64,12 +67,12 @@ public final class LearnerStep {
         this.left = new LeftWrites(answers);
     }
 
-    /** A client that wants to go on with a session, and the timeout it gets. */
+    /** A connection that is resuming a session, and its negotiated timeout. */
     public record Resuming(ClientConnection connection, int timeoutMillis) {}
 
     // ---- writes
 
-    /** Has the leader decide a write. */
+    /** Forwards a write to the leader. */
     public void forward(ClientConnection connection, Request request) {
         InFlight write = InFlight.away(connection, request);
         connection.waiting().add(write);
@@ -77,7 +80,7 @@ public final class LearnerStep {
         propose.away(1);
         consensus.forward(forwarded(connection, request));
         if (Objects.requireNonNull(connection.session(), "session").connection() != connection) {
-            // Its end overtook what it had asked for last.
+            // The connection's close was processed before this request.
             disconnected(connection);
         }
     }
@@ -92,9 +95,9 @@ public final class LearnerStep {
     }
 
     /**
-     * A transaction of the leader is on its way to the log.
+     * Registers a transaction from the leader that is being logged.
      *
-     * @throws io.zookit.wire.WireFormatException when it cannot be understood: this server cannot go on without it
+     * @throws io.zookit.wire.WireFormatException if the record is malformed, which is fatal for this server
      */
     public void logged(long zxid, byte[] record) {
         LoggedTxn logged = TxnCodec.read(new JuteReader(ByteBuffer.wrap(record)));
@@ -104,12 +107,12 @@ public final class LearnerStep {
         propose.proposedElsewhere(write, record.length);
     }
 
-    /** The write of a client here that has become this transaction, or one that no client here waits for. */
+    /** Returns the local write that produced this transaction, or a new entry if no local client waits for it. */
     private InFlight inFlight(LoggedTxn logged) {
         TxnHeader header = logged.header();
-        // That a session which was local until now begins is no request of its client.
+        // A createSession transaction, even that of an upgraded local session, matches no client request.
         boolean begins = logged.txn() instanceof Txn.CreateSession;
-        // First, since clients may count from the beginning on each connection.
+        // Match the writes of closed connections first, because clients may restart their xids on each connection.
         InFlight write = begins ? null : left.arrived(header);
         if (write != null) {
             write.arrived(header, logged.txn());
@@ -127,12 +130,12 @@ public final class LearnerStep {
         return oldest;
     }
 
-    /** Whether a transaction of a request's session is that request's. */
+    /** Returns whether a transaction belongs to a request of the same session, by comparing their xids. */
     static boolean isFor(TxnHeader header, @Nullable Request request) {
         return request != null && request.xid() == header.cxid();
     }
 
-    /** A connection has ended: what it had forwarded comes back to no client. */
+    /** Releases the credits of a closed connection's forwarded writes, and keeps tracking them without a client. */
     public void disconnected(ClientConnection connection) {
         left.leaves(connection);
         propose.away(-connection.forgetAway());
@@ -140,7 +143,7 @@ public final class LearnerStep {
 
     // ---- syncs
 
-    /** A client wants to read what every earlier write left, wherever that was asked for. */
+    /** Starts a sync, which completes when all earlier writes, through any server, have been applied here. */
     public void sync(ClientConnection connection, Request request) {
         InFlight sync = InFlight.away(connection, request);
         connection.waiting().add(sync);
@@ -163,7 +166,7 @@ public final class LearnerStep {
         }
     }
 
-    /** The oldest sync is done: everything before it has been applied. */
+    /** Completes the oldest sync. Everything committed before it has been applied. */
     public void synced() {
         InFlight oldest = syncs.poll();
         if (oldest != null) {
@@ -174,13 +177,13 @@ public final class LearnerStep {
 
     // ---- sessions
 
-    /** Has the leader open a session. */
+    /** Requests a new session from the leader, and registers the connection that waits for it. */
     public void open(ClientConnection connection, long sessionId, int timeoutMillis) {
         awaitOpened(sessionId, connection);
         create(sessionId, timeoutMillis);
     }
 
-    /** Has the leader make a session known to the whole ensemble. */
+    /** Requests that the leader create a global session. */
     public void create(long sessionId, int timeoutMillis) {
         consensus.forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null));
     }
@@ -206,20 +209,20 @@ public final class LearnerStep {
         }
     }
 
-    /** The client that waits for a session that was opened now; {@code null} when it is not one of this server's. */
+    /** Removes and returns the connection that waits for a newly created session, or {@code null} if there is none. */
     @Nullable
     public ClientConnection opened(long sessionId) {
         return opening.remove(sessionId);
     }
 
-    /** Asks the leader whether a client may go on with its session. */
+    /** Requests that the leader revalidate a session that a client is resuming. */
     public void resume(ClientConnection connection, long sessionId, int timeoutMillis) {
         resuming.computeIfAbsent(sessionId, unused -> new ArrayDeque<>()).add(new Resuming(connection, timeoutMillis));
         statistics.countResumed();
         consensus.revalidate(sessionId, timeoutMillis);
     }
 
-    /** The connection that the leader's oldest answer about a session is for; {@code null} when it has gone. */
+    /** Removes and returns the oldest pending revalidation of a session, or {@code null} if there is none. */
     @Nullable
     public Resuming revalidated(long sessionId) {
         ArrayDeque<Resuming> clients = resuming.get(sessionId);
@@ -230,12 +233,12 @@ public final class LearnerStep {
         return oldest;
     }
 
-    /** A client may go on with a session that is not known here yet: it is told when it is. */
+    /** Registers a connection that gets its connect response when the session's creation is applied here. */
     public void awaitOpened(long sessionId, ClientConnection connection) {
         opening.put(sessionId, connection);
     }
 
-    /** A client showed itself: the leader hears of it, now and then. */
+    /** Reports session activity to the leader, at a limited rate. */
     public void touched(Session<ClientConnection> session, ClientConnection connection) {
         long nowMillis = clock.monotonicMillis();
         if (nowMillis >= connection.nextTouchMillis()) {
@@ -244,17 +247,17 @@ public final class LearnerStep {
         }
     }
 
-    /** How many clients wait for a session, or for a sync. */
+    /** Returns the number of clients that are waiting for a session or a sync. */
     public int waiting() {
         return opening.size() + resuming.size() + syncs.size();
     }
 
-    /** Clients that have gone are waited for no more: gives back what their writes held, which may never come back. */
+    /** Stops tracking the writes of closed connections, which may never return, and releases their resources. */
     public void forgetLeft() {
         left.end();
     }
 
-    /** The role ends. Clients that wait for a session are let go. */
+    /** Discards the pending requests when the role ends, and closes the connections that are waiting for a session. */
     public void end(ReplyStage replies) {
         for (ClientConnection connection : opening.values()) {
             replies.close(connection);

@@ -11,9 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes that a learner had its leader decide, and whose clients have gone since. The leader carries them out all the same. When their transaction
- * comes back, what they hold of the bytes in flight is given back, and the audit log tells of them as of any other. Runs on the owner of the
- * state.
+ * Tracks orphaned writes: those that a learner forwarded for a connection that has since closed. The leader still
+ * executes them. When such a transaction returns, its in-flight bytes are released and it is audited like any other
+ * write.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 final class LeftWrites {
     private static final int SESSIONS_MAX = 10_000;
@@ -25,7 +27,7 @@ final class LeftWrites {
         this.answers = answers;
     }
 
-    /** A connection is gone, or what it asked for before that has gone to the leader after it. */
+    /** Takes over the forwarded writes of a closed connection, including any that were forwarded after the close. */
     void leaves(ClientConnection connection) {
         if (connection.waitingCount() == 0 || connection.away().isEmpty()) {
             return;
@@ -40,7 +42,7 @@ final class LeftWrites {
         }
     }
 
-    /** The write that has become this transaction; {@code null} when it is none of these. */
+    /** Removes and returns the orphaned write that produced a transaction, or {@code null} if there is none. */
     @Nullable
     InFlight arrived(TxnHeader header) {
         ArrayDeque<InFlight> left = bySession.get(header.sessionId());
@@ -59,7 +61,7 @@ final class LeftWrites {
         return bySession.containsKey(sessionId);
     }
 
-    /** Nothing comes back any more. */
+    /** Discards all orphaned writes, because their transactions will not return. */
     void end() {
         bySession.values().forEach(this::forget);
         bySession.clear();
@@ -68,7 +70,7 @@ final class LeftWrites {
     private void forget(ArrayDeque<InFlight> left) {
         for (InFlight write : left) {
             ClientConnection connection = write.connection();
-            // Without one it was let go before, and what it held is given back.
+            // A write without a connection was abandoned earlier, and its resources are already released.
             if (connection != null) {
                 answers.abandon(connection);
             }

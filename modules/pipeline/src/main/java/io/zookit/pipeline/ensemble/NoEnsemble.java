@@ -8,7 +8,10 @@ import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
 import java.util.function.Consumer;
 
-/** Stands for the ensemble of a server that has none. It leads from the start, so nothing of this is ever asked for. */
+/**
+ * The placeholder for the ensemble consensus of a standalone server. Such a server always leads, so calling any
+ * ensemble operation is a bug.
+ */
 public enum NoEnsemble implements EnsembleConsensus {
     INSTANCE;
 

@@ -1,6 +1,6 @@
 /**
- * What a member does with other servers: {@link io.zookit.pipeline.ensemble.LearnerStep} has the leader decide, and
- * {@link io.zookit.pipeline.ensemble.LeaderStep} decides for learners.
+ * Request forwarding within an ensemble. {@link io.zookit.pipeline.ensemble.LearnerStep} forwards requests to the
+ * leader, and {@link io.zookit.pipeline.ensemble.LeaderStep} handles them there.
  */
 @NullMarked
 package io.zookit.pipeline.ensemble;

@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * APPLY: changes the state by every committed transaction, in zxid order. Watch events are written before anything that could
- * show the change. Runs on the owner of the state.
+ * The APPLY stage. Applies committed transactions to the state in zxid order. Watch events are written before any
+ * response that could reveal the change.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class ApplyStage {
     private final ReplicaState state;
@@ -65,12 +67,12 @@ public final class ApplyStage {
         this.audit = audit;
     }
 
-    /** The digests of the tree so far. */
+    /** Returns the history of tree digests. */
     public DigestLog digests() {
         return digests;
     }
 
-    /** Applies everything up to a zxid. */
+    /** Applies all proposed transactions up to and including the given zxid. */
     public void applyUpTo(long committed) {
         if (committed <= state.tree().lastZxid()) {
             return;
@@ -118,7 +120,7 @@ public final class ApplyStage {
         }
     }
 
-    /** Turns changes of the tree into events for those who watch and may read. */
+    /** Turns tree changes into watch events for the watchers that have read permission. */
     private static final class Firing implements TreeListener {
         private final WatchTable<Caller> watches;
         private final AccessControl access;
@@ -163,7 +165,7 @@ public final class ApplyStage {
             }
         }
 
-        /** Counts how many watches one change has met. */
+        /** Records in the metrics how many watches one change has triggered. */
         private void count(Summary own) {
             if (told > 0) {
                 own.add(told);

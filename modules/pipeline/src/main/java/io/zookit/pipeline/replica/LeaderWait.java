@@ -3,10 +3,11 @@ package io.zookit.pipeline.replica;
 import io.zookit.pipeline.state.ServerRole;
 
 /**
- * Limits how long client connections are kept during an election. An election takes a fraction of a second, less than a client needs to reconnect.
- * Requests stay queued meanwhile. If no leader is found in time, this server may be partitioned, and its clients should try another one.
+ * Limits how long client connections are kept during an election. An election takes a fraction of a second, less than a
+ * client needs to reconnect. Requests stay queued during it. If no leader is found in time, this server may be
+ * partitioned, and its clients should try another one.
  *
- * <p>Runs on the owner of the state.
+ * <p>Not thread-safe; used only by the state thread.
  */
 final class LeaderWait {
     private final ServerRole role;
@@ -14,34 +15,39 @@ final class LeaderWait {
     private long endMillis = Long.MAX_VALUE;
 
     /**
-     * @param longestMillis how long clients wait for a leader at most
+     * Creates the timer.
+     *
+     * @param longestMillis the longest time that clients wait for a leader
      */
     LeaderWait(ServerRole role, int longestMillis) {
         this.role = role;
         this.longestMillis = longestMillis;
     }
 
-    /** There is no leader from now on. */
+    /** Starts the wait, because the server has no leader. */
     void begin(long nowMillis) {
         endMillis = role.isAlone() ? Long.MAX_VALUE : nowMillis + longestMillis;
     }
 
-    /** There is a leader, or clients do not wait for one any more. */
+    /** Ends the wait, because there is a leader or the clients are being disconnected. */
     void end() {
         endMillis = Long.MAX_VALUE;
     }
 
-    /** Whether clients wait. */
+    /** Returns whether clients are waiting for a leader. */
     boolean isOn() {
         return endMillis != Long.MAX_VALUE;
     }
 
-    /** Whether clients have waited long enough. */
+    /** Returns whether the wait has timed out. */
     boolean isOver(long nowMillis) {
         return nowMillis >= endMillis;
     }
 
-    /** When that will be, in milliseconds of the monotonic clock; {@link Long#MAX_VALUE} while clients do not wait. */
+    /**
+     * Returns when the wait times out, in milliseconds of the monotonic clock, or {@link Long#MAX_VALUE} if clients are
+     * not waiting.
+     */
     long endMillis() {
         return endMillis;
     }

@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps {@code /zookeeper/config}: the members of the ensemble, as the consensus tells them, are in every server's tree without a
- * transaction. Runs on the owner of the state.
+ * Maintains the {@code /zookeeper/config} znode. Each server stores the membership that the consensus reports in its
+ * own tree, without a transaction.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class MembersStep {
     private static final String VERSION = "version=";
@@ -30,22 +32,23 @@ public final class MembersStep {
         this.clock = clock;
     }
 
-    /** What a server without an ensemble says to a client that wants to change its members. */
+    /** Returns the reconfiguration handler of a standalone server, which rejects every request. */
     public static MemberChange nobodyElse(boolean reconfigEnabled) {
         ErrorCode error = reconfigEnabled ? ErrorCode.UNIMPLEMENTED : ErrorCode.RECONFIG_DISABLED;
         MembershipAnswer answer = new MembershipAnswer.Refused(error, "this server has no ensemble");
         return (request, zxid) -> answer;
     }
 
-    /** The members by their standard text, {@code null} without an ensemble. */
+    /** Returns the membership in ZooKeeper's configuration format, or {@code null} on a standalone server. */
     @Nullable
     public String text() {
         return text;
     }
 
     /**
-     * The members are these. A transaction that brings them and is yet to be applied shows them, so that no client reads of them before
-     * the watches that were set earlier fire; without one, no client is connected that could have a watch.
+     * Records a new membership. If its reconfiguration transaction is still in flight, that transaction updates the
+     * znode, so that no client reads the new value before its watch fires. Otherwise the znode is updated directly,
+     * since no connected client can have a watch in that case.
      */
     public void changed(String members) {
         text = members;
@@ -55,7 +58,7 @@ public final class MembersStep {
         }
     }
 
-    /** The state was built anew. What its snapshot says may be newer than what the consensus has told. */
+    /** Restores the znode after a state reload, unless the reloaded value is newer than the reported membership. */
     void stateReplaced() {
         String members = text;
         Znode config = state.tree().find(ZnodePath.CONFIG);

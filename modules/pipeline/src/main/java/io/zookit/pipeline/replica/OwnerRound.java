@@ -11,10 +11,12 @@ import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.spi.ServerClock;
 
 /**
- * One round of the thread that owns the state: apply what was committed, take what was requested, look at the time, and let everything
- * out at once. What is proposed in a round goes to the log together, and what is written to a connection leaves together.
+ * The duty cycle of the state thread. One cycle applies the committed transactions, processes new requests, runs the
+ * tasks that are due, and flushes the output. The proposals of a cycle go to the log as one batch, and the output for
+ * each connection is sent together.
  *
- * <p>Stages and steps call one such round a turn ({@code turnBegins}). For {@code Turns} a turn can have several rounds.
+ * <p>Method names in the stages call a cycle a turn, as in {@code turnBegins}. {@code Turns} may run several cycles in
+ * a row on one thread.
  */
 public final class OwnerRound {
     private final Stages stages;
@@ -28,7 +30,9 @@ public final class OwnerRound {
     private final Runnable ended;
 
     /**
-     * @param ended told at the end of each round
+     * Creates the duty cycle.
+     *
+     * @param ended called at the end of each cycle
      */
     public OwnerRound(
             Stages stages, OwnerInbox inbox, RequestRing arrivals, LogQueue logQueue, TurnTimer timer, Runnable ended) {
@@ -43,7 +47,7 @@ public final class OwnerRound {
         this.ended = ended;
     }
 
-    /** Does everything that can be done now. The caller has the turn. */
+    /** Runs one cycle. Call only on the state thread. */
     public void work() {
         long nowMillis = begin();
         applyCommitted();
@@ -75,15 +79,15 @@ public final class OwnerRound {
     }
 
     /**
-     * The inbox is emptied before the watermark of the commits is read. So everything that was committed before a learner sent a request is
-     * applied here before that request is taken up.
+     * Drains the inbox before reading the committed zxid. Every transaction that was committed before a learner sent a
+     * request is therefore applied here before that request is processed.
      */
     private void applyCommitted() {
         inbox.empty();
         stages.apply().applyUpTo(stages.requests().commit().committedZxid());
     }
 
-    /** A word becomes no transaction, so it waits for nothing. */
+    /** Processes four-letter commands. They create no transactions, so they need neither credits nor a leader. */
     private void answerWords() {
         AskedWord next;
         while ((next = stages.arrival().decode().askedWords().poll()) != null) {
@@ -101,8 +105,8 @@ public final class OwnerRound {
     }
 
     /**
-     * As long as there are credits for another transaction: a full log ring is felt by the clients, not waited for here. So is it when there is no
-     * leader for a moment.
+     * Returns whether to consume more requests. When the credits run out or a leader is being elected, requests stay in
+     * the ring. This applies backpressure to clients without blocking the state thread.
      */
     private boolean takesRequests() {
         return stages.propose().hasCredit() && !stages.role().changes().clientsWait();
@@ -129,7 +133,7 @@ public final class OwnerRound {
         stages.arrival().authenticate().denyLate(nowMillis, stages.replies());
     }
 
-    /** In their order, also while others always have more to write: a ping may be among what they bring. */
+    /** Resumes paused connections in FIFO order, even under constant write load, since they may have a ping waiting. */
     private void resumeStarved() {
         ClientConnection waiting;
         long room = arrivals.room();

@@ -19,7 +19,9 @@ import io.zookit.pipeline.session.SessionSteps;
 import java.util.ArrayDeque;
 
 /**
- * PREPARE: takes what connections bring off the request ring, and gives each kind to the step that knows it. Runs on the owner of the state.
+ * The PREPARE stage. Dispatches each event from the request ring to the component that handles its type.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class PrepareStage {
     private final Statistics statistics;
@@ -49,7 +51,7 @@ public final class PrepareStage {
         this.replies = requests.replies();
     }
 
-    /** Takes one event. The caller has checked that a transaction may be proposed. */
+    /** Dispatches one event. The caller has checked that a proposal credit is available. */
     void take(RequestEvent event) {
         ClientConnection connection = event.connection();
         statistics.countReceived();
@@ -64,7 +66,7 @@ public final class PrepareStage {
         }
     }
 
-    /** Takes a word. */
+    /** Dispatches a four-letter command. */
     void take(AskedWord asked) {
         statistics.countReceived();
         asked.connection().statistics().countReceived();

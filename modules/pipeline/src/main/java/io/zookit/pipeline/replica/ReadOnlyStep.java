@@ -6,8 +6,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves clients that want to read only while there has been no leader for some time: from what this server has, which may be old.
- * Their sessions are local ones and end with the mode (client protocol, read-only). Runs on the owner of the state.
+ * Enters read-only mode when the server has had no leader for some time. In this mode it serves clients that allow
+ * read-only connections from its own state, which may be stale. Their sessions are local and end with the mode.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class ReadOnlyStep {
     private static final Logger LOG = LoggerFactory.getLogger(ReadOnlyStep.class);
@@ -17,21 +19,24 @@ public final class ReadOnlyStep {
     private long beginMillis = Long.MAX_VALUE;
 
     /**
-     * @param afterMillis how long there has to be no leader, {@link EnsembleOptions#NEVER} for without end
+     * Creates the timer.
+     *
+     * @param afterMillis the time without a leader before the mode starts, or {@link EnsembleOptions#NEVER} to
+     *     disable it
      */
     public ReadOnlyStep(ServerRole role, int afterMillis) {
         this.role = role;
         this.afterMillis = afterMillis;
     }
 
-    /** There is no leader from now on. */
+    /** Starts the timer, because the server has no leader. */
     void lookingSince(long millis) {
         if (!role.isAlone() && afterMillis != EnsembleOptions.NEVER) {
             beginMillis = millis + afterMillis;
         }
     }
 
-    /** A turn takes place: the mode may begin. */
+    /** Enters read-only mode if the timer has expired. */
     void work(long millis) {
         if (millis >= beginMillis) {
             beginMillis = Long.MAX_VALUE;
@@ -40,15 +45,15 @@ public final class ReadOnlyStep {
         }
     }
 
-    /** When {@link #work} is needed next, in milliseconds of the monotonic clock. */
+    /** Returns when {@link #work} is needed next, in milliseconds of the monotonic clock. */
     long nextDeadlineMillis() {
         return beginMillis;
     }
 
     /**
-     * The mode ends, or does not begin any more. The caller lets the clients go.
+     * Leaves read-only mode or cancels the timer. The caller closes the client connections.
      *
-     * @return whether it had begun
+     * @return whether the server was in read-only mode
      */
     boolean end() {
         boolean begun = role.readsOnly();

@@ -11,7 +11,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Builds the state anew when the consensus has put another history into the storage. Runs on the owner of the state. */
+/**
+ * Reloads the state from the storage after the consensus has replaced the stored history.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
 public final class ReloadStep {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadStep.class);
 
@@ -25,7 +29,9 @@ public final class ReloadStep {
     private final Supplier<Recovery.Recovered> recovery;
 
     /**
-     * @param recovery builds the state from the storage
+     * Creates the reloader.
+     *
+     * @param recovery rebuilds the state from the storage
      */
     public ReloadStep(
             ReplicaState state,
@@ -48,7 +54,7 @@ public final class ReloadStep {
 
     public void reload() {
         roles.lookAnew();
-        // The old state goes first: there may be no room for both.
+        // Release the old state first, because the heap may not hold both.
         state.replace(new DataTree(state.tree().options()), new SessionTable<>());
         Recovery.Recovered recovered = recovery.get();
         state.replace(recovered.tree(), recovered.sessions());

@@ -29,8 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes roles on and lays them down: what begins with a role, what ends with it, and what outlives it. The state does, and so do clients and
- * what they have asked for, when the next role begins soon. Runs on the owner of the state.
+ * Handles role transitions by starting and stopping the components that depend on the role. The replicated state
+ * survives a transition. Client connections and their pending requests can survive it too, if the next role starts soon
+ * enough.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class RoleStep {
     private static final Logger LOG = LoggerFactory.getLogger(RoleStep.class);
@@ -62,7 +65,9 @@ public final class RoleStep {
     private long sinceMillis;
 
     /**
-     * @param connections all there are; may change while they are walked
+     * Creates the handler, initially without a leader.
+     *
+     * @param connections all client connections; the set may change during iteration
      */
     public RoleStep(
             ServerContext server,
@@ -99,32 +104,33 @@ public final class RoleStep {
         readOnly.lookingSince(nowMillis);
     }
 
-    /** When the role began, in milliseconds of the monotonic clock. */
+    /** Returns when the current role or election began, in milliseconds of the monotonic clock. */
     public long sinceMillis() {
         return sinceMillis;
     }
 
-    /** How long there was no role, each time until there was one. */
+    /** Returns the durations of the periods without a leader. */
     public Summary unavailableMillis() {
         return unavailableMillis;
     }
 
-    /** How often a role has ended or could not be kept, so that a leader was looked for; the start counts. */
+    /** Returns how many times a role has ended and the server has started looking for a leader. */
     public long looked() {
         return looked;
     }
 
-    /** The role of a server without others, for good. */
+    /** Starts the permanent role of a standalone server. */
     public void beginAlone(Role only, long epoch) {
         role.become(only, epoch);
         lead();
     }
 
     /**
-     * A role begins: clients are served from now on.
+     * Starts a role, in which clients are served.
      *
-     * @param committedZxid everything up to here belongs to the state the role begins with
-     * @param previousEpoch with session fencing, the newest earlier epoch that may have committed a transaction; empty without fencing
+     * @param committedZxid the zxid up to which transactions are applied before the role starts
+     * @param previousEpoch with session fencing, the newest earlier epoch that may have committed a transaction;
+     *     empty without fencing
      */
     public void begin(Role next, long epoch, long committedZxid, OptionalLong previousEpoch) {
         endReadOnly();
@@ -190,12 +196,14 @@ public final class RoleStep {
     }
 
     /**
-     * The role ends: no client is served until there is another. Clients that wait for what is committed are answered before, and the others go on
-     * to wait. What they have asked for is in the log when the next role begins, or is asked for again.
+     * Ends the role. No client is served until the next role starts. Requests whose transactions are committed get
+     * their responses first, and the others keep waiting. When the next role starts, each of those is either in the log
+     * or is retried.
      *
-     * @param committedZxid everything up to here was committed in the role
-     * @param loggedZxid the newest zxid that went to the log
-     * @param ended told before clients are let go: that takes a while with many, and a leader can be looked for meanwhile
+     * @param committedZxid the highest zxid committed in this role
+     * @param loggedZxid the newest zxid that was sent to the log
+     * @param ended called before connections are closed, so that the election can proceed while many are being
+     *     closed
      */
     public void end(long committedZxid, long loggedZxid, Runnable ended) {
         apply.applyUpTo(committedZxid);
@@ -215,12 +223,12 @@ public final class RoleStep {
         lookForLeader(sinceMillis);
     }
 
-    /** Whether clients wait for a leader, so that nothing they ask for is taken up. */
+    /** Returns whether clients are waiting for a leader, in which case their requests stay queued. */
     public boolean clientsWait() {
         return wait.isOn();
     }
 
-    /** A turn takes place: clients may have waited long enough for a leader. */
+    /** Disconnects the clients if the wait for a leader has timed out. */
     void work(long nowMillis) {
         if (wait.isOver(nowMillis)) {
             endWait("there has been no leader for " + (nowMillis - sinceMillis) + " ms");
@@ -234,7 +242,7 @@ public final class RoleStep {
         letClientsGo(reason, connection -> true);
     }
 
-    /** When {@link #work} is needed next, in milliseconds of the monotonic clock. */
+    /** Returns when {@link #work} is needed next, in milliseconds of the monotonic clock. */
     long nextDeadlineMillis() {
         return wait.endMillis();
     }
@@ -273,8 +281,8 @@ public final class RoleStep {
     }
 
     /**
-     * The state is about to be replaced: until there is a role again, this server looks for a leader. Its clients would hear nothing of the changes
-     * between the old state and the new one.
+     * Disconnects all clients and restarts the wait for a leader, because the state is about to be replaced. Connected
+     * clients would miss the watch events for the changes between the old and the new state.
      */
     void lookAnew() {
         endReadOnly();

@@ -1,13 +1,13 @@
 package io.zookit.pipeline.replica;
 
 /**
- * What a server does about its role in the ensemble, and because of it.
+ * The components that manage the server's role or depend on it.
  *
- * @param changes begins and ends roles
- * @param reload builds the state anew when the storage has another one
- * @param readOnly lets clients read while there is no leader
- * @param members knows the other members
- * @param sweep deletes znodes whose time has come, on the leader
+ * @param changes starts and ends roles
+ * @param reload reloads the state after the stored history is replaced
+ * @param readOnly enters read-only mode while there is no leader
+ * @param members maintains the membership in {@code /zookeeper/config}
+ * @param sweep deletes empty containers and expired TTL znodes, on the leader
  */
 public record RoleSteps(
         RoleStep changes, ReloadStep reload, ReadOnlyStep readOnly, MembersStep members, SweepStep sweep) {}

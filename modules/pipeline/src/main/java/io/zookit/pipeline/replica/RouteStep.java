@@ -21,8 +21,10 @@ import io.zookit.session.Session;
 import java.util.Objects;
 
 /**
- * Decides where a request goes: a read to its answer, a write into a transaction, and at a learner both a write and a sync to the leader. Each
- * step on the way is asked once, and may put a refusal in the place of the request. Runs on the owner of the state.
+ * Routes a request. A read gets its response and a write becomes a transaction; a learner forwards writes and syncs to
+ * the leader. Each check along the way runs once and may replace the request with a rejection.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class RouteStep {
     private final ServerRole role;
@@ -53,9 +55,9 @@ public final class RouteStep {
         this.replies = requests.replies();
     }
 
-    /** Carries out a request. The caller has checked that a transaction may be proposed. */
+    /** Executes a request. The caller has checked that a proposal credit is available. */
     void route(ClientConnection connection, Request asked) {
-        // Where another connection has taken the session over, the client behind this one gets no answer any more.
+        // If another connection has taken over the session, the request is dropped without a response.
         Request request = sessions.owns(connection) ? admit.admit(connection, asked, answers.turnNanos()) : null;
         if (request == null) {
             answers.done(asked);
@@ -65,7 +67,7 @@ public final class RouteStep {
         if (!request.needsLeader()) {
             answers.answerOrWait(connection, request, InFlight.AT_FRONT);
         } else if (role.forwards() && request.undecoded() == null) {
-            // It arrived when this server led, and a leader does not keep what it has decoded.
+            // The request was decoded while this server led, so the raw bytes needed to forward it were not kept.
             connection.letGo();
             replies.close(connection);
             answers.done(request);
@@ -83,7 +85,8 @@ public final class RouteStep {
     private void write(ClientConnection connection, WriteRequest<?> request) {
         if (role.forwards()) {
             if (request.body() == null) {
-                // An Apache leader answers it by a transaction that has no zxid of its own.
+                // Reject a malformed write here: an Apache leader would respond with a transaction that has no new
+                // zxid.
                 answers.answerOrWait(connection, request.refused(ErrorCode.MARSHALLING_ERROR), InFlight.AT_FRONT);
             } else {
                 learner.forward(connection, request);

@@ -14,7 +14,7 @@ import io.zookit.pipeline.session.SessionSteps;
 import io.zookit.pipeline.snapshot.StorageSteps;
 import io.zookit.pipeline.state.ServerContext;
 
-/** The stages of a pipeline and the steps between them. {@link StagesBuilder} is the map of how they hang together. */
+/** The stages of a pipeline and their helper components. {@link StagesBuilder} shows how they are connected. */
 public record Stages(
         ServerContext server,
         ArrivalStages arrival,

@@ -15,19 +15,21 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Removes containers that have become empty and TTL znodes whose time is over. They are looked for now and then, a bounded number
- * in one turn, and go one by one as transactions of the server itself, spread over time so that clients do not feel it. Runs on the
- * owner of the state.
+ * Deletes empty container znodes and expired TTL znodes on the leader. A periodic scan inspects a bounded number of
+ * znodes per cycle. Each deletion is a transaction initiated by the server, and deletions are rate-limited so that they
+ * do not slow down clients.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class SweepStep {
-    /** Znodes that are looked at in one turn. */
+    /** The maximum number of znodes inspected per cycle. */
     private static final int LOOKS_PER_TURN = 1_000;
-    /** Znodes that may wait for their removal before looking pauses. */
+    /** The number of znodes awaiting deletion at which the scan pauses. */
     private static final int CANDIDATES_MAX = 10_000;
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long MICROS_PER_MINUTE = 60_000_000;
-    /** How much of a delay is made good by going faster afterwards. */
+    /** The longest delay that is made up for by deleting faster afterwards. */
     private static final long CATCH_UP_MICROS = 1_000_000;
 
     private final ReplicaState state;
@@ -50,19 +52,19 @@ public final class SweepStep {
         this.policy = policy;
     }
 
-    /** The server leads: the first check is due after one interval, as after any other. */
+    /** Schedules the first scan for one interval after this server begins to lead. */
     void begin(long millis) {
         nextCheckMillis = millis + policy.checkIntervalMillis();
     }
 
-    /** The role has ended: the next leader sweeps. */
+    /** Abandons the scan when the role ends. The next leader scans again. */
     void end() {
         candidates.clear();
         containersLeft = 0;
         ttlZnodesLeft = 0;
     }
 
-    /** Does what is due. */
+    /** Runs the part of the scan and the deletions that are due. */
     void work(long millis) {
         if (!role.leads()) {
             return;
@@ -89,7 +91,7 @@ public final class SweepStep {
         return containersLeft > 0 || ttlZnodesLeft > 0;
     }
 
-    /** From the end to the beginning, because what stays is met in that order whatever happens between two turns. */
+    /** Scans the lists backwards, so that no remaining znode is missed if the lists change between cycles. */
     private void look() {
         long wallMillis = clock.wallMillis();
         for (int looks = 0; looks < LOOKS_PER_TURN && isLooking() && candidates.size() < CANDIDATES_MAX; looks++) {
@@ -123,7 +125,7 @@ public final class SweepStep {
         }
     }
 
-    /** Looks again, at the state after everything proposed: a client may have begun to use the znode since it was found. */
+    /** Proposes a deletion after checking the pending state again, since a client may have used the znode by now. */
     private boolean remove(String path) {
         TxnHeader header = propose.nextHeader(0, 0);
         PendingZnode node = state.pending().find(path);
@@ -148,8 +150,9 @@ public final class SweepStep {
     }
 
     /**
-     * When there is something to do, in milliseconds of the monotonic clock; {@link Long#MAX_VALUE} when there is nothing to look
-     * at. What waits for credits is not counted: the commit that gives them back brings the owner round.
+     * Returns when this component next has work, in milliseconds of the monotonic clock, or {@link Long#MAX_VALUE} if
+     * it has none. Deletions that wait for credits are not included, because the commit that returns a credit triggers
+     * a cycle.
      */
     long nextDeadlineMillis() {
         if (!role.leads()) {

@@ -1,6 +1,6 @@
 /**
- * One server as a whole: {@link io.zookit.pipeline.replica.OwnerRound} is its duty cycle, PREPARE and APPLY stand here, and
- * {@link io.zookit.pipeline.replica.RoleStep} begins and ends its roles.
+ * The components that drive a server as a whole: the duty cycle ({@link io.zookit.pipeline.replica.OwnerRound}), the
+ * PREPARE and APPLY stages, and role transitions ({@link io.zookit.pipeline.replica.RoleStep}).
  */
 @NullMarked
 package io.zookit.pipeline.replica;

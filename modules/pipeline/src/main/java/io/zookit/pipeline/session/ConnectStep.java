@@ -21,8 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers connect requests: whether a client is served here, and whether it gets a new session or goes on with its old one. At a learner the
- * leader decides that. Runs on the owner of the state.
+ * Handles connect requests: decides whether this server accepts the client, and then creates a new session or resumes
+ * an existing one. On a learner, the leader makes the decision for a global session.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class ConnectStep {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectStep.class);
@@ -67,15 +69,15 @@ public final class ConnectStep {
         this.options = options;
     }
 
-    /** How likely a connect request is refused by chance at the moment. */
+    /** Returns the current probability that a connect request is dropped at random. */
     public double refusalChance() {
         return gate.refusalChance();
     }
 
-    /** A connection asks for a session, new or old (client protocol, connect). */
+    /** Handles a connect request for a new or an existing session. */
     public void connect(ClientConnection connection, ConnectRequest request) {
         if (connection.isClosed()) {
-            // Its end was noted while this waited for credits: no session would ever hear of it again.
+            // The close was processed while this request waited for credits, so a session would never be detached.
             return;
         }
         server.statistics().countConnectRequest();
@@ -108,7 +110,7 @@ public final class ConnectStep {
         }
     }
 
-    /** Whether this server, as what it is now, serves clients of this kind. */
+    /** Returns whether the server accepts this kind of client in its current role. */
     private boolean serves(ConnectRequest request) {
         if (!role.serves()) {
             return role.readsOnly() && request.readOnly();
@@ -133,7 +135,7 @@ public final class ConnectStep {
         Session<ClientConnection> local = localSessions.find(request.sessionId());
         boolean matches = names.passwords().matches(request.sessionId(), request.password());
         if (role.readsOnly() && (local == null || !matches)) {
-            // The session may well be alive where there is a leader.
+            // Do not report the session as expired: it may still be alive on servers that have a leader.
             replies.close(connection);
         } else if (!matches) {
             sessions.refuse(connection, request.sessionId());
@@ -178,15 +180,15 @@ public final class ConnectStep {
         } else if (session == null) {
             sessions.refuse(connection, request.sessionId());
         } else if (session.isClosing()) {
-            // A leader that stood still takes its clients for silent, and does not know yet that it leads no more: what
-            // it proposes does not happen. A session has ended when its end is committed.
+            // A paused leader may expire sessions before it detects that it was replaced, and that proposal then never
+            // commits. A session has ended only when its close is committed.
             sessions.awaitEnd(connection, session.id());
         } else {
             goOn(connection, session, timeoutMillis);
         }
     }
 
-    /** The leader says whether a client may go on with its session here. */
+    /** Handles the leader's response to a session revalidation. */
     public void revalidated(long sessionId, boolean valid) {
         LearnerStep.Resuming client = learner.revalidated(sessionId);
         if (client == null

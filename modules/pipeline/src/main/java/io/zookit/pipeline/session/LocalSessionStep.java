@@ -25,21 +25,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is different for sessions that one server alone knows (client protocol, local sessions). No transaction begins or ends them,
- * this server alone watches over their silence, and they end with the role in which they began. Their clients write like all others;
- * the first ephemeral makes a session of the whole ensemble of theirs, or is refused. Runs on the owner of the state.
+ * Handles local sessions, which exist on one server only. They are created and closed without a transaction, this
+ * server tracks their timeouts, and they end with the role in which they were created. Their clients write like any
+ * others, but creating an ephemeral znode either upgrades the session to a global one or fails.
  *
  * <pre>
- *   open ──► local ──── upgrade ────► on its way ──── createSession applied ────► global, in ReplicaState.sessions
+ *   open ──► local ──── upgrade ────► upgrading ──── createSession applied ────► global, in ReplicaState.sessions
  *              │                          │
- *              └── close, silence ──► ◄───┴── the role ends
+ *              └── close, timeout ──► ◄───┴── the role ends
  * </pre>
  *
- * <p>A session that is on its way to the ensemble waits here for createSession to be applied: the leader may not have heard of it yet, and
- * would call it expired. Local sessions end with the role, as those of Apache ZooKeeper's servers do: a session that outlives the role at
- * one kind of member only is nothing a client can rely on. A leader takes an unknown session for a local one of a learner if the server
- * number in its id is not the leader's own, so a write of an expired session may still be carried out while local sessions are on, unless
- * it makes an ephemeral. Apache's leader does the same.
+ * <p>A client that reconnects during an upgrade waits here until createSession is applied. The leader may not have
+ * received the session yet and would report it as expired.
+ *
+ * <p>Local sessions end with the role, as they do in Apache ZooKeeper. Clients could not rely on a session that
+ * survives an election on only some members of a mixed ensemble.
+ *
+ * <p>A leader treats an unknown session as a learner's local session unless its id contains the leader's own server id.
+ * While local sessions are enabled, a write of an expired session may therefore still be executed, unless it creates an
+ * ephemeral znode. An Apache ZooKeeper leader behaves the same way.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class LocalSessionStep {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSessionStep.class);
@@ -56,7 +62,9 @@ public final class LocalSessionStep {
     private final ReplyStage replies;
 
     /**
-     * @param kind what new sessions of a member of an ensemble are
+     * Creates the handler.
+     *
+     * @param kind whether the new sessions of an ensemble member are global or local
      */
     public LocalSessionStep(
             ServerContext server,
@@ -78,20 +86,20 @@ public final class LocalSessionStep {
         this.replies = replies;
     }
 
-    /** Whether a new session is a local one now: without a leader no other server can know of it. */
+    /** Returns whether new sessions are local. In read-only mode they always are, since there is no leader. */
     public boolean opensLocal() {
         return role.readsOnly() || (!role.isAlone() && kind != NewSessions.GLOBAL);
     }
 
-    /** Opens a session. */
+    /** Creates a local session. */
     Session<ClientConnection> open(int timeoutMillis) {
         return state.localSessions().add(Session.local(ids.next(), timeoutMillis));
     }
 
     /**
-     * The session of a client that comes back to this server: local, or on its way to become global.
+     * Finds a session of this server that is local or is being upgraded.
      *
-     * @return {@code null} when this server has none with this id: the leader may know it
+     * @return the session, or {@code null} if there is none, in which case the id may belong to a global session
      */
     @Nullable
     Session<ClientConnection> find(long sessionId) {
@@ -99,9 +107,9 @@ public final class LocalSessionStep {
     }
 
     /**
-     * Looks at a request before it is ordered, and does what is to be done because its session is local.
+     * Applies the rules for local sessions to a request before it is routed, and upgrades the session if necessary.
      *
-     * @return the request, or what answers it without another server
+     * @return the request, or a replacement that this server responds to without the leader
      */
     public Request look(ClientConnection connection, Request request) {
         Session<ClientConnection> session = connection.session();
@@ -110,7 +118,7 @@ public final class LocalSessionStep {
         }
         if (write.code() == OpCode.CLOSE_SESSION) {
             session.markClosing();
-            // The answer, in its turn, closes the connection, and with that the session goes.
+            // Sending the response closes the connection, which removes the session.
             return write.refused(Refusal.andClose(OpCode.CLOSE_SESSION, ErrorCode.OK));
         }
         if (role.readsOnly() || !write.makesEphemeral()) {
@@ -123,7 +131,7 @@ public final class LocalSessionStep {
         return write.refusedFor(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
     }
 
-    /** Has the whole ensemble know a session, before anything that follows. Its id, password and connection stay. */
+    /** Makes a session global, ahead of its next request. Its id, password and connection do not change. */
     private void upgrade(Session<ClientConnection> session) {
         LOG.debug("session 0x{} becomes known to the ensemble", Long.toHexString(session.id()));
         session.becomeGlobal();
@@ -137,9 +145,9 @@ public final class LocalSessionStep {
     }
 
     /**
-     * A session is known to the whole ensemble from now on.
+     * Completes an upgrade when the session's createSession transaction is applied.
      *
-     * @return the one that was this server's, with its connection; {@code null} when there was none
+     * @return the formerly local session, with its connection, or {@code null} if this server had none
      */
     @Nullable
     Session<ClientConnection> upgraded(long sessionId) {
@@ -151,9 +159,9 @@ public final class LocalSessionStep {
     }
 
     /**
-     * A session was silent for its timeout.
+     * Expires a session that has timed out, if it is local.
      *
-     * @return whether it was a local one, and is over with that
+     * @return whether the session was local and has been removed
      */
     boolean expired(long sessionId) {
         Session<ClientConnection> session = find(sessionId);
@@ -171,7 +179,7 @@ public final class LocalSessionStep {
         return true;
     }
 
-    /** The connection of a session is gone: one that was about to end is over. */
+    /** Removes a closing local session when its connection has closed. */
     void disconnected(Session<ClientConnection> session) {
         if (session.isLocal() && session.isClosing()) {
             expiry.remove(session.id());
@@ -179,7 +187,7 @@ public final class LocalSessionStep {
         }
     }
 
-    /** The role or the mode ends, and all local sessions with it. The caller lets the clients go. */
+    /** Removes all local sessions when a role or read-only mode ends. The caller closes their connections. */
     void end() {
         for (Session<ClientConnection> session : state.localSessions()) {
             expiry.remove(session.id());

@@ -21,17 +21,21 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Lets a member of an ensemble respond to a client only while the client's session cannot be about to expire. Clients take a response as proof that
- * their session will live for another two thirds of its timeout T, and lock holders rely on that.
+ * Lets a member of an ensemble respond to a client only while the client's session cannot be about to expire. Clients
+ * take a response as proof that their session will live for another two thirds of its timeout T, and lock holders rely
+ * on that.
  *
- * <p>A <em>renewal</em> for activity at time S restarts the session's timeout at the leader, and completes when a quorum has confirmed that leader.
- * The session then cannot expire before S + T: this leader counts from S or later, and every later leader starts after S and grants the full
- * timeout. Opening and moving a session prove the same, because they are transactions. A request received before S + T/3 can therefore be
- * processed at once. A later one waits in {@link HoldStep} for the next renewal. A member that is cut off, or a leader that has been replaced,
+ * <p>A <em>renewal</em> for activity at time S restarts the session's timeout at the leader, and completes when a
+ * quorum has confirmed that leader. The session then cannot expire before S + T: this leader counts from S or later,
+ * and every later leader starts after S and grants the full timeout. Opening and moving a session prove the same,
+ * because they are transactions. A request received before S + T/3 can therefore be processed at once. A later one
+ * waits in {@link HoldStep} for the next renewal. A member that is partitioned, or a leader that has been replaced,
  * completes no renewal and stops responding.
  *
- * <p>Renewals are sent in batches while a client is active, so its requests do not wait. Only the first request after a silence does, which is
- * usually a ping. Runs on the owner of the state.
+ * <p>Renewals are sent in batches while a client is active, so its requests do not wait. Only the first request after
+ * an idle period does, which is usually a ping.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class SessionLeases {
     /** A lease lasts 5/16 of the session timeout: one third, less a margin for clocks that run at different rates. */

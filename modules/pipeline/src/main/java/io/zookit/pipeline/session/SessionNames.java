@@ -4,9 +4,9 @@ import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
 
 /**
- * What a client knows its session by.
+ * The sources of session credentials.
  *
- * @param ids gives out the ids of new sessions
- * @param passwords gives out and checks passwords
+ * @param ids generates the ids of new sessions
+ * @param passwords generates and verifies session passwords
  */
 public record SessionNames(SessionIds ids, SessionPasswords passwords) {}

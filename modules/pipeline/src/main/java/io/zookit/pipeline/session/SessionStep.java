@@ -38,13 +38,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps sessions: what begins with one and ends with it, whose connection it has, and when it has been silent for too long. Opening and closing
- * are transactions like any other; this is what surrounds them. Runs on the owner of the state.
+ * Manages the session lifecycle: attaches connections, tracks activity, and expires idle sessions. Sessions are created
+ * and closed by ordinary transactions; this class does the work before and after them.
+ *
+ * <p>Not thread-safe; used only by the state thread.
  */
 public final class SessionStep {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStep.class);
 
-    /** Learners tell of their clients' signs of life when they are asked, which a leader that is stopped for a while does not do. */
+    /**
+     * The lateness of an expiry check that indicates a pause of this server. Learners may report session activity only
+     * when the leader polls them, which a paused leader does not do.
+     */
     private static final int PAUSE_MILLIS = 1_000;
 
     private final ReplicaState state;
@@ -62,11 +67,11 @@ public final class SessionStep {
     private final ServerClock clock;
     private final ArrayDeque<Long> expired = new ArrayDeque<>();
     private final List<ClientConnection> heard = new ArrayList<>();
-    /** Clients that want to go on with a session whose end is proposed. */
+    /** The connections that are trying to resume a session whose close is proposed, by session id. */
     private final Map<Long, List<ClientConnection>> late = new HashMap<>();
 
     private long nowMillis;
-    /** Whether this server has looked at its sessions much later than it wanted to. */
+    /** Whether the latest expiry check ran so late that this server must have been paused. */
     private boolean pauseIsOver;
 
     public SessionStep(
@@ -92,17 +97,20 @@ public final class SessionStep {
         this.passwords = passwords;
     }
 
-    /** A turn begins; touches in it count from this time. */
+    /** Records the start time of a cycle. */
     public void turnBegins(long millis) {
         nowMillis = millis;
     }
 
-    /** When the turn began, in milliseconds of the monotonic clock. */
+    /** Returns the start time of the current cycle, in milliseconds of the monotonic clock. */
     long nowMillis() {
         return nowMillis;
     }
 
-    /** The server leads: every recovered session gets its full timeout, and ephemerals without a session go. */
+    /**
+     * Starts session expiry when this server begins to lead. Every session gets its full timeout, and ephemeral znodes
+     * whose session no longer exists are scheduled for deletion.
+     */
     public void begin(long millis) {
         nowMillis = millis;
         for (Session<ClientConnection> session : state.sessions()) {
@@ -122,7 +130,10 @@ public final class SessionStep {
         }
     }
 
-    /** The role has ended: the next leader decides which sessions expire, and ends that were on their way may never come. */
+    /**
+     * Stops session expiry when a role ends. The next leader decides which sessions expire, and closes that were in
+     * flight may never be committed.
+     */
     public void end() {
         expired.clear();
         leases.end();
@@ -138,8 +149,8 @@ public final class SessionStep {
     }
 
     /**
-     * Whether requests of this connection may still act for its session. A client that has gone may leave requests behind; when the role of this
-     * server ends before they are carried out, they are lost with it.
+     * Returns whether the requests of a connection may still act for its session. A disconnected client may leave
+     * queued requests; they are dropped if the server's role ends before they are executed.
      */
     public boolean owns(ClientConnection connection) {
         Session<ClientConnection> session = connection.session();
@@ -150,19 +161,19 @@ public final class SessionStep {
                 && connection.isLatest();
     }
 
-    /** A client may not go on with a session, or the session is over. */
+    /** Rejects an attempt to resume a session that has ended or whose password is wrong, and closes the connection. */
     void refuse(ClientConnection connection, long sessionId) {
         LOG.info("{} may not resume session 0x{}", connection.peer().remoteAddress(), Long.toHexString(sessionId));
         replies.connected(connection, ConnectResponse.refused());
         replies.close(connection);
     }
 
-    /** A client wants to go on with a session whose end is proposed: it is refused when that has happened. */
+    /** Holds an attempt to resume a session whose close is proposed, and rejects it once the close is applied. */
     void awaitEnd(ClientConnection connection, long sessionId) {
         late.computeIfAbsent(sessionId, unused -> new ArrayList<>()).add(connection);
     }
 
-    /** The transaction that opens a session was applied; its client may have gone meanwhile. */
+    /** Handles an applied createSession transaction. The client may have disconnected by now. */
     public void opened(long sessionId, int timeoutMillis, InFlight write) {
         Session<ClientConnection> upgraded = localSessions.upgraded(sessionId);
         Session<ClientConnection> session = upgraded == null
@@ -182,7 +193,7 @@ public final class SessionStep {
         }
     }
 
-    /** A connection has a new session. */
+    /** Attaches a connection to its newly created session. */
     void begins(ClientConnection connection, Session<ClientConnection> session) {
         attach(connection, session);
         connection
@@ -200,7 +211,7 @@ public final class SessionStep {
 
     private void disconnect(@Nullable ClientConnection earlier) {
         if (earlier != null) {
-            // The writes that it has forwarded come back before any of the next connection.
+            // The writes that it has forwarded return from the leader before any write of the next connection.
             learner.disconnected(earlier);
             earlier.letGo();
             replies.close(earlier);
@@ -261,7 +272,7 @@ public final class SessionStep {
         }
     }
 
-    /** The transaction that closes a session was applied. A connection that did not ask for it learns by being closed. */
+    /** Handles an applied closeSession transaction. Closes the session's connection, unless it requested the close. */
     public void closed(long sessionId, InFlight write) {
         expiry.remove(sessionId);
         leader.ended(sessionId);
@@ -276,7 +287,7 @@ public final class SessionStep {
         }
     }
 
-    /** A connection is gone; its session stays for its timeout. */
+    /** Detaches a closed connection. Its session stays alive until it times out. */
     public void disconnected(ClientConnection connection) {
         Session<ClientConnection> session = connection.session();
         if (session != null) {
@@ -287,7 +298,7 @@ public final class SessionStep {
         }
     }
 
-    /** Something came from a connection. */
+    /** Records activity on a connection in the current cycle. */
     public void heard(ClientConnection connection) {
         if (!connection.isHeard()) {
             connection.heard(true);
@@ -295,13 +306,12 @@ public final class SessionStep {
         }
     }
 
-    /** Keeps the sessions alive that were heard from in this turn, each touched once. */
+    /** Restarts the timeout of each session that was active in this cycle, once per session. */
     public void touchHeard() {
         if (heard.isEmpty()) {
             return;
         }
-        // Not the start of the turn: the process may have paused since, and requests may have been sent during the
-        // pause.
+        // Read the clock again: the process may have paused in this cycle, and requests may date from that pause.
         long nowNanos = clock.monotonicNanos();
         for (int i = 0; i < heard.size(); i++) {
             ClientConnection connection = heard.get(i);
@@ -330,9 +340,10 @@ public final class SessionStep {
     }
 
     /**
-     * Ends the sessions that have been silent for too long: those of the ensemble as far as there are credits.
+     * Expires the sessions that have timed out. Global sessions are closed while proposal credits last.
      *
-     * @param takenMillis everything that clients sent up to this time was taken; what came later may still wait among the requests
+     * @param takenMillis the time up to which all received requests have been consumed; later ones may still be
+     *     queued
      */
     public void expire(long takenMillis) {
         long deadlineMillis = nextDeadlineMillis();
@@ -350,7 +361,7 @@ public final class SessionStep {
         ClientConnection client = session == null ? null : session.connection();
         boolean isElsewhere = client == null && role.leads() && !role.isAlone();
         if (session != null && ((isElsewhere && pauseIsOver) || (client != null && client.isKeptWaiting()))) {
-            // Its signs of life may be among what waits to be read, here or at a learner.
+            // Its activity may not have been read yet, either here or from a learner.
             expiry.touch(sessionId, session.timeoutMillis(), nowMillis);
         } else if (!localSessions.expired(sessionId) && role.leads()) {
             expired.add(sessionId);
@@ -360,7 +371,7 @@ public final class SessionStep {
     private void expire(long sessionId, long takenMillis) {
         Session<ClientConnection> session = state.findSession(sessionId);
         if (session != null) {
-            // Its client was heard of again while this waited for credits, or has ended it.
+            // While this expiry waited for credits, the client became active again or closed the session.
             if (session.isClosing() || expiry.deadlineMillis(sessionId) > takenMillis) {
                 return;
             }
@@ -372,15 +383,15 @@ public final class SessionStep {
             statistics.countSessionExpired();
             LOG.info("session 0x{} expired after {} ms", Long.toHexString(sessionId), session.timeoutMillis());
         } else if (state.pending().ephemerals(sessionId).isEmpty()) {
-            // Its client has ended it while this waited for credits.
+            // The client closed the session while this expiry waited for credits.
             return;
         }
         propose.propose(propose.nextHeader(sessionId, 0), CloseSessionOperation.end(state.pending(), sessionId));
     }
 
     /**
-     * When {@link #expire} has something to do, in milliseconds of the monotonic clock. What waits for credits is not counted: the
-     * commit that gives them back brings the owner round.
+     * Returns when {@link #expire} is needed next, in milliseconds of the monotonic clock. Expiries that wait for
+     * credits are not included, because the commit that returns a credit triggers a cycle.
      */
     public long nextDeadlineMillis() {
         return role.serves() || role.readsOnly() ? expiry.nextDeadlineMillis() : Long.MAX_VALUE;

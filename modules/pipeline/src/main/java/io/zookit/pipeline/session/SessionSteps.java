@@ -1,11 +1,11 @@
 package io.zookit.pipeline.session;
 
 /**
- * What becomes of sessions.
+ * The components that manage sessions.
  *
- * @param connects answers connect requests
- * @param all keeps sessions
- * @param local keeps those that this server alone knows
+ * @param connects handles connect requests
+ * @param all manages the lifecycle of all sessions
+ * @param local handles local sessions
  * @param moves moves sessions between connections in an ensemble
  * @param leases decides for how long a member may respond to a client
  */

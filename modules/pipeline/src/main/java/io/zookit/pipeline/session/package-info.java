@@ -1,4 +1,4 @@
-/** How sessions begin, go on and end, those that all members know and those that one server alone knows. */
+/** The lifecycle of global and local sessions: creation, resumption, moves between servers, leases and expiry. */
 @NullMarked
 package io.zookit.pipeline.session;
 
