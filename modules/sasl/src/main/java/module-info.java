@@ -1,4 +1,4 @@
-/** Logins of JAAS files and the exchanges of SASL, for plugins that have clients or servers prove who they are. */
+/** JAAS logins and SASL exchanges for authenticating clients and servers. */
 module io.zookit.sasl {
     requires java.security.jgss;
     requires transitive java.security.sasl;

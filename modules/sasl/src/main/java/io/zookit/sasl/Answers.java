@@ -9,7 +9,10 @@ import javax.security.auth.callback.PasswordCallback;
 import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.RealmCallback;
 
-/** What a mechanism asks for while it finds out who the other side is. One exchange has one. */
+/**
+ * Server-side SASL callback handler, which supplies passwords and records the authenticated name. Each exchange has its
+ * own instance.
+ */
 final class Answers implements CallbackHandler {
     private final Map<String, String> users;
     private String asked = "";
@@ -28,7 +31,7 @@ final class Answers implements CallbackHandler {
             } else if (callback instanceof RealmCallback realm) {
                 realm.setText(realm.getDefaultText());
             } else if (callback instanceof AuthorizeCallback authorize) {
-                // Whatever name the other side would like to have, it is the one that it has proved.
+                // Ignore the requested authorization ID and always use the authenticated one.
                 proved = authorize.getAuthenticationID();
                 authorize.setAuthorized(true);
                 authorize.setAuthorizedID(proved);
@@ -36,14 +39,15 @@ final class Answers implements CallbackHandler {
         }
         for (Callback callback : callbacks) {
             if (callback instanceof PasswordCallback password) {
-                // An unknown user fails like a wrong password, as late and in the same words.
+                // A random password makes an unknown user fail at the same step and with the same message as a wrong
+                // password.
                 String known = users.getOrDefault(asked, UUID.randomUUID().toString());
                 password.setPassword(known.toCharArray());
             }
         }
     }
 
-    /** The name that was proved; empty before. */
+    /** Returns the authenticated name, or an empty string before authentication. */
     String proved() {
         return proved;
     }

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who this server, or this client, is to Kerberos. Its ticket is renewed by a new login, as soon as it is needed and most of its life is over, so
- * that there is no thread for it, and no program. Safe for all threads.
+ * The Kerberos login of this server or client. When the ticket is needed and most of its lifetime has passed, it is
+ * renewed by logging in again, so there is no renewal thread or external program. Thread-safe.
  */
 final class KerberosLogin {
     private static final Logger LOG = LoggerFactory.getLogger(KerberosLogin.class);
 
-    /** In which part of its life a ticket is used, in hundredths. */
+    /** Percentage of its lifetime after which a ticket is renewed. */
     private static final int LIFE_USED = 80;
 
     private final LoginSection section;
@@ -38,11 +38,11 @@ final class KerberosLogin {
     }
 
     /**
-     * Logs in.
+     * Logs in to Kerberos.
      *
-     * @param leastPauseMillis between two logins
-     * @throws LoginException the message names the section and what is wrong; an {@link java.io.IOException} is among its causes when the
-     *     Kerberos server was not reached
+     * @param leastPauseMillis the minimum interval between two login attempts
+     * @throws LoginException if the login fails; the message names the section and the problem. Its causes include an
+     *     {@link java.io.IOException} if the KDC was unreachable
      */
     static KerberosLogin open(LoginSection section, ServerClock clock, long leastPauseMillis) throws LoginException {
         return new KerberosLogin(section, clock, leastPauseMillis, login(section));
@@ -68,22 +68,22 @@ final class KerberosLogin {
         }
     }
 
-    /** Says what has failed, and tells a server that does not answer yet from a login that is wrong by its causes. */
+    /** Wraps a login failure. The causes distinguish an unreachable KDC from a misconfigured login. */
     static LoginException failure(LoginSection section, LoginException refused) {
         String reason = refused.getMessage() == null ? String.valueOf(refused.getCause()) : refused.getMessage();
         LoginException failure = new LoginException("the login of " + section + " has failed: " + reason
                 + ". Check its keyTab and principal, and that the Kerberos server answers");
-        // A server that is looked up by its realm is known as soon as the name service is there.
+        // A KDC that is located through DNS may be found once DNS is available, so treat this as an I/O error.
         failure.initCause(reason.contains("Cannot locate KDC") ? new IOException(reason, refused) : refused);
         return failure;
     }
 
-    /** The principal, such as {@code zookeeper/zk1.example.org@EXAMPLE.ORG}. */
+    /** Returns the principal, such as {@code zookeeper/zk1.example.org@EXAMPLE.ORG}. */
     synchronized String principal() {
         return subject.getPrincipals(KerberosPrincipal.class).iterator().next().getName();
     }
 
-    /** With a ticket that is good for a while. */
+    /** Returns the subject, first renewing its ticket if that is due. If renewal fails, the old ticket is kept. */
     synchronized Subject subject() {
         long now = clock.monotonicMillis();
         if (isOld() && now - triedMillis >= leastPauseMillis) {
@@ -98,7 +98,7 @@ final class KerberosLogin {
         return subject;
     }
 
-    /** One that only accepts others has a key and needs no ticket. */
+    /** Returns whether the ticket is due for renewal. An accept-only login has a key but no ticket to renew. */
     private boolean isOld() {
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
         for (KerberosTicket ticket : subject.getPrivateCredentials(KerberosTicket.class)) {

@@ -36,7 +36,7 @@ public final class LoginSection {
     private final @Nullable UserPassword own;
     private final List<AppConfigurationEntry> modules;
 
-    /** Who this server is where it logs in by a password. */
+    /** The credentials with which this process authenticates by password. */
     record UserPassword(String user, String password) {
         @Override
         public String toString() {
@@ -68,7 +68,7 @@ public final class LoginSection {
         this.modules = List.copyOf(others);
     }
 
-    /** Returns whether an entry only carries user names and passwords, so that its class does not have to be loaded. */
+    /** Returns whether an entry contains only user names and passwords, so that its class need not be loaded. */
     private static boolean holdsPasswords(AppConfigurationEntry entry) {
         String module = entry.getLoginModuleName();
         Map<String, ?> options = entry.getOptions();
@@ -86,9 +86,9 @@ public final class LoginSection {
     /**
      * Reads a section.
      *
-     * @param file the JAAS file; empty for what the program has told the Java runtime
-     * @return empty when there is no such section
-     * @throws LoginException when the file cannot be read; the message names it, and nothing of what stands in it
+     * @param file the JAAS file; empty to use the JVM's login configuration
+     * @return the section, or empty if it does not exist
+     * @throws LoginException if the file cannot be read or parsed; the message names the file but never quotes it
      */
     public static Optional<LoginSection> read(String name, String file) throws LoginException {
         Configuration configuration = file.isEmpty() ? ofRuntime() : ofFile(file);
@@ -102,13 +102,13 @@ public final class LoginSection {
         try {
             return Configuration.getConfiguration();
         } catch (SecurityException none) {
-            // This is how the runtime says that nothing was configured.
+            // The JDK throws this exception if no login configuration is available.
             return null;
         }
     }
 
     private static Configuration ofFile(String file) throws LoginException {
-        // A further = before the name means to the runtime that no other file counts; here none does.
+        // For the JDK, a leading = means that only this file is used. That is always the case here.
         String place = file.startsWith("=") ? file.substring(1) : file;
         URI uri = place.startsWith("file:") ? URI.create(place) : Path.of(place).toUri();
         if (!Files.isReadable(Path.of(uri))) {
@@ -117,7 +117,7 @@ public final class LoginSection {
         try {
             return Configuration.getInstance("JavaLoginConfig", new URIParameter(uri));
         } catch (NoSuchAlgorithmException | RuntimeException damaged) {
-            // What the runtime says of the place may quote a password.
+            // The JDK's message may quote a password, so keep only the line number.
             String line = "";
             for (Throwable cause = damaged; cause != null; cause = cause.getCause()) {
                 Matcher matcher = LINE.matcher(String.valueOf(cause.getMessage()));
@@ -127,17 +127,17 @@ public final class LoginSection {
         }
     }
 
-    /** For people. */
+    /** Returns the name of the section. */
     public String name() {
         return name;
     }
 
-    /** Whether it has a login of the Java runtime, which is Kerberos. */
+    /** Returns whether the section has a login module that the JDK loads, which is treated as a Kerberos login. */
     public boolean isKerberos() {
         return !modules.isEmpty();
     }
 
-    /** Whether others can log in by passwords. */
+    /** Returns whether the section defines users with passwords. */
     public boolean hasUsers() {
         return !users.isEmpty();
     }
@@ -150,7 +150,7 @@ public final class LoginSection {
         return Optional.ofNullable(own);
     }
 
-    /** The modules of the runtime, as a configuration of their own. */
+    /** Returns a JAAS configuration that contains only the Kerberos entries. */
     Configuration modules() {
         return new Configuration() {
             @Override
@@ -160,7 +160,7 @@ public final class LoginSection {
         };
     }
 
-    /** Where it stands; without what stands in it. */
+    /** Returns the section name and file, without any credentials. */
     @Override
     public String toString() {
         return "section " + name + " of " + file;

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out who others are: by DIGEST-MD5 for the users of a login section, and by GSSAPI where the section has a Kerberos login. Safe for all
- * threads.
+ * The server side of SASL. Authenticates peers with DIGEST-MD5 against the users of a JAAS section, and with GSSAPI if
+ * the section has a Kerberos login. Thread-safe.
  */
 public final class SaslAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(SaslAcceptor.class);
@@ -36,11 +36,12 @@ public final class SaslAcceptor {
     }
 
     /**
-     * Logs in where the section says so.
+     * Creates an acceptor, logging in to Kerberos if the section requires it.
      *
-     * @param more further users and their passwords, which count more than those of the section
-     * @param protocol and serverName what both sides know each other by in DIGEST-MD5
-     * @throws LoginException the message says what is wrong
+     * @param more additional users and passwords, which take precedence over those of the section
+     * @param protocol the DIGEST-MD5 protocol name, which must be the same on both sides
+     * @param serverName the DIGEST-MD5 server name, which must be the same on both sides
+     * @throws LoginException if the Kerberos login fails or its principal is not a service principal
      */
     public static SaslAcceptor open(
             LoginSection section, Map<String, String> more, String protocol, String serverName, ServerClock clock)
@@ -61,7 +62,7 @@ public final class SaslAcceptor {
         return new SaslAcceptor(users, protocol, serverName, login);
     }
 
-    /** For people: who can log in. */
+    /** Returns a description of the accepted clients for log messages. */
     public String text() {
         String byName = users.isEmpty() && login != null ? "" : users.size() + " users by DIGEST-MD5";
         String byTicket = login == null ? "" : "Kerberos clients of " + login.principal();
@@ -69,9 +70,9 @@ public final class SaslAcceptor {
     }
 
     /**
-     * Begins to find out who the other side is.
+     * Starts authenticating a peer.
      *
-     * @param first what came first: nothing in DIGEST-MD5, and a ticket in GSSAPI
+     * @param first the peer's first token, which selects the mechanism: empty for DIGEST-MD5, a ticket for GSSAPI
      */
     public SaslExchange begin(byte[] first) throws SaslException {
         KerberosLogin kerberos = login;

@@ -7,7 +7,7 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/** One client, or another server, proving who it is. Used by one thread at a time. */
+/** The server side of one SASL authentication, of a client or another server. Not thread-safe. */
 public final class SaslExchange {
     private final SaslServer server;
     private final Answers answers;
@@ -20,10 +20,10 @@ public final class SaslExchange {
     }
 
     /**
-     * Takes what the other side says.
+     * Evaluates a token from the peer.
      *
-     * @return what it is told; {@code null} for nothing
-     * @throws SaslException when it has not proved who it is; {@link SaslFailure#reason} says why
+     * @return the token to send back, or {@code null} if there is none
+     * @throws SaslException if authentication fails; {@link SaslFailure#reason} describes the cause
      */
     public byte @Nullable [] step(byte[] token) throws SaslException {
         if (subject == null) {
@@ -39,17 +39,17 @@ public final class SaslExchange {
         }
     }
 
-    /** Whether it has proved who it is. */
+    /** Returns whether the peer is authenticated. */
     public boolean isComplete() {
         return server.isComplete();
     }
 
-    /** Whether it has done so by Kerberos. */
+    /** Returns whether the exchange uses Kerberos. */
     public boolean isKerberos() {
         return subject != null;
     }
 
-    /** Who it is, once that is proved: a user, or a principal with its realm. */
+    /** Returns the authenticated user name, or the principal with its realm. The exchange must be complete. */
     public String name() {
         if (!isComplete()) {
             throw new IllegalStateException("nothing is proved yet");

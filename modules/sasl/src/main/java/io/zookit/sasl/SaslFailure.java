@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Says why SASL has failed, and which side has to change what, in the place of the many layers of exceptions. */
+/** Condenses the nested exceptions of a SASL failure into one message that names the likely cause. */
 public final class SaslFailure {
     private static final int DEPTH_MAX = 16;
     private static final int MESSAGE_CHARS_MAX = 400;
@@ -13,10 +13,10 @@ public final class SaslFailure {
     private SaslFailure() {}
 
     /**
-     * Finds the reason.
+     * Describes a failure.
      *
-     * @param failure what was thrown
-     * @return one short line without control characters, a full stop or a secret
+     * @param failure the exception that was thrown
+     * @return one short line without control characters, secrets or a final period
      */
     public static String reason(Throwable failure) {
         StringBuilder all = new StringBuilder();
@@ -37,7 +37,7 @@ public final class SaslFailure {
         return UNPRINTABLE.matcher(kept).replaceAll("?");
     }
 
-    /** The runtime says these things in words alone; empty for what needs no others. */
+    /** Recognizes known causes by the JDK's message text, the only indication available. Empty if none matches. */
     private static String byWords(String all) {
         if (all.contains("ticket expired")) {
             return "its Kerberos ticket has expired; it has to log in again";

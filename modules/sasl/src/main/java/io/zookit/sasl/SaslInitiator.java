@@ -16,9 +16,11 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** Proves to other servers who this one is, by what a login section says. Safe for all threads. */
+/**
+ * The client side of SASL. Authenticates this process to a server with the credentials of a JAAS section. Thread-safe.
+ */
 public final class SaslInitiator {
-    /** Stands for the host of the other server in its principal. */
+    /** Placeholder for the server's host name in its principal. */
     private static final String HOST = "_HOST";
 
     private final LoginSection section;
@@ -34,11 +36,12 @@ public final class SaslInitiator {
     }
 
     /**
-     * Logs in where the section says so.
+     * Creates an initiator, logging in to Kerberos if the section requires it.
      *
-     * @param protocol and serverName what both sides know each other by in DIGEST-MD5
-     * @param leastPauseMillis between two logins by Kerberos
-     * @throws LoginException the message says what is wrong
+     * @param protocol the DIGEST-MD5 protocol name, which must be the same on both sides
+     * @param serverName the DIGEST-MD5 server name, which must be the same on both sides
+     * @param leastPauseMillis the minimum interval between two Kerberos login attempts
+     * @throws LoginException if the section has no credentials or the Kerberos login fails
      */
     public static SaslInitiator open(
             LoginSection section, String protocol, String serverName, ServerClock clock, long leastPauseMillis)
@@ -50,23 +53,23 @@ public final class SaslInitiator {
         return new SaslInitiator(section, protocol, serverName, login);
     }
 
-    /** One exchange with another server. Used by one thread. */
+    /** The client side of one SASL exchange. Not thread-safe. */
     public interface Proof {
-        /** Whether this side speaks first. */
+        /** Returns whether the mechanism has an initial response, so that this side sends the first token. */
         boolean begins();
 
-        /** What to say to what the other side has said; {@code null} for nothing. */
+        /** Evaluates a challenge. Returns the response, or {@code null} if there is none. */
         byte @Nullable [] step(byte[] token) throws SaslException;
 
-        /** Whether the other side has proved itself too, as far as the mechanism has it do so. */
+        /** Returns whether the exchange is complete, including authentication of the server if the mechanism has it. */
         boolean isComplete();
     }
 
     /**
-     * Begins to prove who this server is.
+     * Starts authenticating to a server.
      *
-     * @param principal of the other server without its realm, such as {@code zkquorum/_HOST}
-     * @param host where it is
+     * @param principal the server's Kerberos principal without its realm, such as {@code zkquorum/_HOST}
+     * @param host the server's host name, which replaces the placeholder in the principal
      */
     public Proof begin(String principal, String host) throws SaslException {
         KerberosLogin kerberos = login;
@@ -112,7 +115,7 @@ public final class SaslInitiator {
         };
     }
 
-    /** An exchange with the runtime's own mechanisms. */
+    /** An exchange that uses one of the JDK's mechanisms. */
     private record Running(SaslClient client, @Nullable Subject subject) implements Proof {
         @Override
         public boolean begins() {

@@ -1,6 +1,6 @@
 /**
- * SASL with what a JAAS file says: {@link io.zookit.sasl.LoginSection} reads it, {@link io.zookit.sasl.SaslAcceptor} finds out who others
- * are, {@link io.zookit.sasl.SaslInitiator} proves to others who this server is.
+ * SASL authentication configured by a JAAS file. {@link io.zookit.sasl.LoginSection} reads the file,
+ * {@link io.zookit.sasl.SaslAcceptor} is the server side, and {@link io.zookit.sasl.SaslInitiator} is the client side.
  */
 @NullMarked
 package io.zookit.sasl;
