@@ -1,4 +1,4 @@
-/** Keys, certificates and contexts of Java's own TLS, for plugins with ports. */
+/** Loads keys and certificates and builds JDK SSL contexts, for plugins with ports and for the client. */
 module io.zookit.tls {
     requires transitive io.zookit.spi;
     requires java.naming;

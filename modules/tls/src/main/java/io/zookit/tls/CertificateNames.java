@@ -17,10 +17,10 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The hosts a certificate is for: its alternative names, or the common name of one that has none, as {@code keytool} makes them by
- * default. Nothing is looked up.
+ * The hosts that a certificate is valid for: its DNS and IP subject alternative names or, if it has none (the
+ * {@code keytool} default), its common name. No DNS lookups are made.
  *
- * @param hosts in lower case; an address as Java writes it; {@code *.} at the beginning stands for one further label
+ * @param hosts lowercase host names and normalized addresses; a leading {@code *.} matches exactly one label
  */
 record CertificateNames(List<String> hosts) {
     private static final int DNS = 2;
@@ -44,11 +44,11 @@ record CertificateNames(List<String> hosts) {
         return new CertificateNames(List.copyOf(hosts));
     }
 
-    /** The common name in a subject; of several the one that is written first. */
+    /** Returns the common name of a subject. If there are several, returns the leftmost. */
     private static Optional<String> commonName(String subject) throws CertificateParsingException {
         try {
             List<Rdn> parts = new LdapName(subject).getRdns();
-            // They are given from the end of the text on.
+            // The list is in right-to-left order.
             for (int i = parts.size() - 1; i >= 0; i--) {
                 Attribute name = parts.get(i).toAttributes().get(COMMON_NAME);
                 if (name != null) {
@@ -61,11 +61,11 @@ record CertificateNames(List<String> hosts) {
         }
     }
 
-    /** One way to write a host. */
+    /** Normalizes a host name or address for comparison. */
     private static String normal(String host) {
         if (LITERAL.matcher(host).matches()) {
             try {
-                // An address in figures is read, and not looked up.
+                // An address literal is parsed without a DNS lookup.
                 return InetAddress.getByName(host).getHostAddress();
             } catch (UnknownHostException noAddress) {
                 return host;
@@ -75,7 +75,7 @@ record CertificateNames(List<String> hosts) {
         return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
     }
 
-    /** Whether it is for one of these, which are written as in a configuration. */
+    /** Returns whether the certificate is valid for any of the hosts, which need not be normalized. */
     boolean isForAny(Collection<String> wanted) {
         return wanted.stream().map(CertificateNames::normal).anyMatch(this::isFor);
     }

@@ -4,16 +4,16 @@ import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLParameters;
 
-/** Whether clients show a certificate. */
+/** The client certificate policy. */
 enum ClientAuth {
-    /** They are not asked. */
+    /** No certificate is requested. */
     NONE,
-    /** They are asked; one that is shown has to be trusted. */
+    /** A certificate is optional, but must be trusted if it is presented. */
     WANT,
-    /** Without a trusted one there is no connection. */
+    /** A trusted certificate is required. */
     NEED;
 
-    /** Reads the word of a configuration, in any case. */
+    /** Parses a configuration value, ignoring case. */
     static Optional<ClientAuth> of(String word) {
         for (ClientAuth each : values()) {
             if (each.name().equals(word.strip().toUpperCase(Locale.ROOT))) {

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The client's side of TLS, as its settings describe it. The files are looked at for each connection: when they have changed, it is made with the
- * new ones, and when those cannot be used, with the ones before. All methods may be called by any thread.
+ * Client-side TLS, configured from settings. The key and trust store files are checked for each connection. If they
+ * have changed, the connection uses the new contents, or the previous contents if the new ones are unusable.
+ * Thread-safe.
  */
 public final class ClientTls {
     private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
@@ -35,7 +36,7 @@ public final class ClientTls {
     private final TlsRules rules;
     private final Revocation revocation;
 
-    // Guarded by this, as the next.
+    // This field and the next are guarded by this.
     private byte[] seen;
     private SSLContext context;
 
@@ -52,9 +53,9 @@ public final class ClientTls {
     }
 
     /**
-     * The settings of a client. Their names begin with {@code ssl.}.
+     * Returns the TLS settings of a client. Their names start with {@code ssl.}.
      *
-     * @param prefix what they begin with where people write them, such as {@code zookeeper.ssl.}
+     * @param prefix the prefix of the user-facing keys, such as {@code zookeeper.ssl.}
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
@@ -68,10 +69,10 @@ public final class ClientTls {
     }
 
     /**
-     * Reads settings and files.
+     * Reads the settings and loads the files.
      *
-     * @param prefix as in {@link #settings}: what people read names the settings so
-     * @throws io.zookit.spi.SettingException when they cannot be used; the message names the file and what is wrong with it
+     * @param prefix the key prefix for error messages, as in {@link #settings}
+     * @throws io.zookit.spi.SettingException if a setting or file is unusable; the message names it and the problem
      */
     public static ClientTls open(Settings settings, String prefix) {
         Optional<StoreSettings> authorities = StoreSettings.read(AUTHORITIES, prefix, settings);
@@ -88,9 +89,9 @@ public final class ClientTls {
     }
 
     /**
-     * Begins the client's side of a connection.
+     * Creates a client-mode engine for one connection.
      *
-     * @param host the server as the client was told its name, which its certificate has to be for
+     * @param host the server name as configured, which hostname verification compares with the certificate
      */
     public SSLEngine engine(String host, int port) {
         SSLEngine engine = current().createSSLEngine(host, port);
@@ -102,10 +103,10 @@ public final class ClientTls {
     }
 
     /**
-     * The same for a connection that a thread of its own reads and writes. The handshake comes with the first of both.
+     * Layers TLS over a connected blocking socket. The handshake starts with the first read or write.
      *
-     * @param connected is closed with the result
-     * @param host as in {@link #engine}
+     * @param connected the underlying socket, which is closed when the result is closed
+     * @param host the server name, as in {@link #engine}
      */
     public SSLSocket socket(Socket connected, String host, int port) throws IOException {
         SSLSocket socket = (SSLSocket) current().getSocketFactory().createSocket(connected, host, port, true);
@@ -115,7 +116,7 @@ public final class ClientTls {
         return socket;
     }
 
-    /** Whether the server's certificate has to be for the host. */
+    /** Returns whether hostname verification is enabled. */
     public boolean checksNames() {
         return rules.clientNames();
     }
@@ -129,7 +130,7 @@ public final class ClientTls {
                 seen = digest;
             }
         } catch (StoreException unusable) {
-            // Files that belong together are often written one after the other: the next connection looks again.
+            // Related files are often updated one after another, so the next connection checks again.
             LOG.warn("The changed files for TLS are not used yet: {}", unusable.text());
         }
         return context;
@@ -143,7 +144,7 @@ public final class ClientTls {
                         : Optional.empty());
     }
 
-    /** All files at one moment. */
+    /** The contents of all files from one read. */
     private record Files(Optional<StoreContent> keys, Optional<StoreContent> authorities) {
         byte[] digest() {
             MessageDigest digest = StoreContent.newDigest();

@@ -10,10 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the operator of connections that do not come about: because one side refuses the other, or because this server cannot take them. The
- * other side tries for ever, so each reason is told once in a while, a few of them at a time, and the others are counted. Any thread.
+ * Rate-limited logging of connections that cannot be established, because a handshake is rejected or because the server
+ * cannot accept them. Peers retry indefinitely, so each reason is logged as a warning at most once a minute, with a
+ * limit on distinct reasons. Further failures are counted. Thread-safe.
  *
- * <p>It is here, and not only about TLS, because each plugin with a port brings this module along.
+ * <p>The class is not specific to TLS. It is in this module because plugins with a port already bundle it.
  */
 public final class ConnectionFailures {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionFailures.class);
@@ -28,6 +29,8 @@ public final class ConnectionFailures {
     private long untold;
 
     /**
+     * Creates a failure log.
+     *
      * @param clockNanos a monotonic clock
      */
     public ConnectionFailures(LongSupplier clockNanos) {
@@ -35,31 +38,31 @@ public final class ConnectionFailures {
     }
 
     /**
-     * One side has refused the other.
+     * Reports a failed TLS handshake.
      *
-     * @param other where the other side is
-     * @param reason what is wrong, as a clause
-     * @return whether the operator was told
+     * @param other the address of the peer
+     * @param reason the cause, as a clause
+     * @return whether a warning was logged
      */
     public boolean tell(SocketAddress other, String reason) {
         return tell("TLS", other, reason);
     }
 
     /**
-     * The same for another protection than TLS.
+     * Reports a failed handshake of any protocol. Returns whether a warning was logged.
      *
-     * @param what does not come about
+     * @param what the name of the protocol
      */
     public boolean tell(String what, SocketAddress other, String reason) {
         return tellOf("No " + what + " with " + other, reason);
     }
 
     /**
-     * This server cannot take the connections that wait at one of its ports, as when it has too many open files.
+     * Reports that the server cannot accept connections on a port, for example because of too many open files.
      *
-     * @param port where it listens
-     * @param reason what is wrong, as a clause
-     * @return whether the operator was told
+     * @param port the listening address
+     * @param reason the cause, as a clause
+     * @return whether a warning was logged
      */
     public boolean tellOfPort(SocketAddress port, String reason) {
         return tellOf("No connection is taken at " + port, reason);

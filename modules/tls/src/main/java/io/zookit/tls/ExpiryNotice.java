@@ -6,8 +6,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Says in time that a certificate ends: from a tenth of its life before on, so that those for a day and those for years are both spoken of when
- * whatever renews them should have done so. Once a day.
+ * Produces warnings that a certificate is about to expire, at most one a day. They start in the last tenth of the
+ * validity period, and at most 30 days before its end. For both short-lived and long-lived certificates, automatic
+ * renewal should have happened by then.
  */
 final class ExpiryNotice {
     private static final Duration EARLIEST = Duration.ofDays(30);
@@ -16,7 +17,7 @@ final class ExpiryNotice {
 
     private Instant next = Instant.MIN;
 
-    /** A line for the log, if it is time for one. */
+    /** Returns the warning to log, or empty if none is due. */
     Optional<String> at(long wallMillis, X509Certificate certificate) {
         Instant now = Instant.ofEpochMilli(wallMillis);
         Instant end = certificate.getNotAfter().toInstant();
@@ -41,7 +42,7 @@ final class ExpiryNotice {
         return time.toDays() > 1 ? time.toDays() + " days" : time.toHours() + " hours";
     }
 
-    /** There is a new certificate, which has notices of its own. */
+    /** Resets the warning interval after the certificate has been replaced. */
     void begin() {
         next = Instant.MIN;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Says why a handshake has failed, and which side has to change what, in the place of the many layers of exceptions. */
+/** Condenses the nested exceptions of a failed TLS handshake into one message with the cause and the fix. */
 public final class HandshakeFailure {
     private static final int DEPTH_MAX = 16;
     private static final String CLIENT = "this client";
@@ -16,33 +16,33 @@ public final class HandshakeFailure {
     private HandshakeFailure() {}
 
     /**
-     * Finds the reason why a client has no connection.
+     * Describes a failed handshake on the client port, for the server log.
      *
-     * @param failure what the engine has thrown
-     * @return one clause without a full stop
+     * @param failure the exception that the engine threw
+     * @return one clause without a final period
      */
     public static String reason(Throwable failure) {
         return reason(failure, "the client", "ssl.");
     }
 
     /**
-     * Finds the reason.
+     * Describes a failed handshake, for the server log.
      *
-     * @param failure what the engine has thrown
-     * @param other the other side, for people
-     * @param prefix of the standard keys for this port
-     * @return one clause without a full stop
+     * @param failure the exception that the engine threw
+     * @param other how the message refers to the peer
+     * @param prefix the prefix of the ZooKeeper keys for this port
+     * @return one clause without a final period
      */
     public static String reason(Throwable failure, String other, String prefix) {
         return reason(failure, other, "this server", prefix);
     }
 
     /**
-     * Finds the reason why a client has no connection to a server, for the client.
+     * Describes a failed handshake from the client's point of view.
      *
-     * @param failure what the engine has thrown
-     * @param prefix of the client's settings where people write them
-     * @return one clause without a full stop
+     * @param failure the exception that the engine threw
+     * @param prefix the prefix of the client's user-facing keys
+     * @return one clause without a final period
      */
     public static String reasonForClient(Throwable failure, String prefix) {
         return reason(failure, "the server", CLIENT, prefix);
@@ -78,7 +78,7 @@ public final class HandshakeFailure {
         return byWords(all, other, own, prefix) + " (" + text + ")";
     }
 
-    /** The engine of the runtime says these things in words alone. */
+    /** Recognizes known causes by the JDK's message text, the only indication available. */
     private static String byWords(String all, String other, String own, String prefix) {
         if (all.contains("empty client certificate chain")) {
             return other + " has shown no certificate of an authority in " + prefix

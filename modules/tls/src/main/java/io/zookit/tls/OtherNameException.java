@@ -2,7 +2,7 @@ package io.zookit.tls;
 
 import java.security.cert.CertificateException;
 
-/** A certificate that an authority has issued, but for another server than the one it should be for. */
+/** Signals a hostname mismatch: the certificate is trusted, but was issued for a different host. */
 final class OtherNameException extends CertificateException {
     private static final long serialVersionUID = 1L;
 
@@ -10,8 +10,10 @@ final class OtherNameException extends CertificateException {
     private final String expected;
 
     /**
-     * @param found the names in the certificate, for people
-     * @param expected one of which it should have
+     * Creates the exception.
+     *
+     * @param found the names in the certificate, formatted for a message
+     * @param expected the accepted names, formatted for a message
      */
     OtherNameException(String found, String expected) {
         super("a certificate for " + found + ", and not for " + expected);

@@ -29,12 +29,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS between the servers of an ensemble. Each of them opens links and accepts them, with the same files on both sides, and each link is
- * checked by itself: the other side's certificate comes from an authority, and is for the host that the configuration names. All methods may
- * be called by any thread.
+ * Quorum TLS, between the servers of an ensemble. A server uses the same files for outgoing and incoming connections.
+ * Each connection is verified separately: the peer's certificate must come from a trusted CA and, by default, match a
+ * configured host. Thread-safe.
  */
 public final class PeerTls {
-    /** What the standard keys begin with. */
+    /** The prefix of the ZooKeeper keys for quorum TLS. */
     public static final String PREFIX = "ssl.quorum.";
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
@@ -62,7 +62,7 @@ public final class PeerTls {
         this.names = names;
     }
 
-    /** The settings a plugin declares to have TLS between servers. Their names begin with {@code ssl.}. */
+    /** Returns the settings that a plugin declares for quorum TLS. Their names start with {@code ssl.}. */
     public static List<Setting> settings() {
         List<Setting> all = new ArrayList<>(ServerTls.settings(PREFIX));
         Setting protocol = TlsRules.protocolBetweenServers(PREFIX);
@@ -87,29 +87,29 @@ public final class PeerTls {
     }
 
     /**
-     * Reads settings and files.
+     * Reads the settings and loads the files.
      *
-     * @throws io.zookit.spi.SettingException when they cannot be used; the message names the file and what is wrong with it
+     * @throws io.zookit.spi.SettingException if a setting or file is unusable; the message names it and the problem
      */
     public static PeerTls open(Settings settings, ServerClock clock) {
         return open(settings, clock, InetAddress::getCanonicalHostName);
     }
 
     /**
-     * As the other one.
+     * Reads the settings and loads the files, with a custom resolver.
      *
-     * @param names finds the name of an address
+     * @param names performs the reverse lookup of an address
      */
     static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> names) {
         return new PeerTls(ServerTls.open(settings, clock, PREFIX), settings, names);
     }
 
-    /** As {@link ServerTls#refresh}. */
+    /** Reloads changed files; see {@link ServerTls#refresh}. */
     public void refresh() {
         files.refresh();
     }
 
-    /** As {@link ServerTls#tellOfEnd}. */
+    /** Logs a warning if the certificate expires soon; see {@link ServerTls#tellOfEnd}. */
     public void tellOfEnd() {
         files.tellOfEnd();
     }
@@ -174,10 +174,10 @@ public final class PeerTls {
     }
 
     /**
-     * Agrees on TLS over a link that this server has opened. Waits for the other side, each time as long as the socket's timeout says.
+     * Performs the handshake on an outgoing connection. Blocks; the socket's timeout applies to each read.
      *
-     * @param socket stays the caller's to close
-     * @param hosts of which the other side's certificate has to name one
+     * @param socket the connected socket; the caller remains responsible for closing it
+     * @param hosts the accepted hosts; the peer's certificate must match one of them
      */
     public SSLSocket dialed(Socket socket, Collection<String> hosts) throws IOException {
         String address = socket.getInetAddress().getHostAddress();
@@ -186,16 +186,16 @@ public final class PeerTls {
     }
 
     /**
-     * The same over a link that another server has opened.
+     * Performs the handshake on an incoming connection. Blocks; the socket's timeout applies to each read.
      *
-     * @param begun what was read from the socket already
+     * @param begun the bytes that were already read from the socket
      */
     public SSLSocket accepted(Socket socket, byte[] begun, Collection<String> hosts) throws IOException {
         Link link = new Link(socket, hosts, checksDialers);
         return link.agreed(link.sockets().createSocket(socket, new ByteArrayInputStream(begun), true), false);
     }
 
-    /** One link: who may be at its other end. */
+    /** The handshake of one connection, with the hosts that its peer may have. */
     private final class Link {
         private final ServerContext context = files.current();
         private final Collection<String> hosts;
@@ -227,7 +227,7 @@ public final class PeerTls {
             return socket;
         }
 
-        /** What a class has made decides on authorities alone. */
+        /** Verifies the host name after the handshake, because a supplied context checks only the certificate chain. */
         private void check(SSLSocket socket) throws IOException {
             try {
                 X509Certificate other = (X509Certificate) socket.getSession().getPeerCertificates()[0];

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Decides on the certificate of another member, for one link: first whether an authority has issued it, then whether it is for that member. */
+/** Trust manager for one quorum connection. Validates the peer's certificate chain, then its host name. */
 final class PeerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authorities;
     private final Collection<String> names;
@@ -17,9 +17,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final boolean checksNames;
 
     /**
-     * @param names hosts of which the certificate has to name one
-     * @param further what counts as well, asked for when none of these is there
-     * @param checksNames false when any certificate of the authorities will do
+     * Creates a trust manager.
+     *
+     * @param names the accepted hosts; the certificate must match one of them
+     * @param further supplies additional accepted hosts; called only if none of the others matches
+     * @param checksNames false to accept any certificate from a trusted CA
      */
     PeerTrust(
             X509ExtendedTrustManager authorities,
@@ -37,9 +39,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     }
 
     /**
-     * The same for a certificate that something else has accepted.
-     *
-     * @param names and the rest as in the constructor
+     * Verifies the host name of a certificate whose chain is already validated. See the constructor for the parameters.
      */
     static void check(
             X509Certificate certificate, Collection<String> names, Supplier<List<String>> further, boolean checksNames)

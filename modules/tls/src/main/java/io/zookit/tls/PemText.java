@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of a PEM file, in order; whatever stands between them is a remark. A block without its first or its last line is one too, and says
- * so when it is asked for: a file that was cut off must not look like one with fewer certificates.
+ * The blocks of a PEM file, in order. Text between blocks is ignored. A block without its BEGIN or END line is kept and
+ * fails when it is decoded, so that a truncated file is not mistaken for one with fewer certificates.
  */
 final class PemText {
     static final String BEGIN = "-----BEGIN ";
 
-    /** The first or the last line of a block. Some programs write fewer hyphens. */
+    /** The BEGIN or END line of a block. Some programs write fewer than five hyphens. */
     private static final Pattern EDGE = Pattern.compile("-+(BEGIN|END) ([A-Z0-9 ]+)-+");
-    /** The form before PKCS#8 has its cipher in lines of its own. */
+    /** Header that marks the legacy encryption that preceded PKCS#8. */
     private static final String OLD_ENCRYPTION = "Proc-Type:";
 
     private final List<Block> blocks;
@@ -33,18 +33,18 @@ final class PemText {
     }
 
     /**
-     * One block.
+     * One PEM block.
      *
-     * @param label what it says it is, such as {@code RSA PRIVATE KEY}
-     * @param text what stands between its first and its last line
-     * @param missing which of these two lines is not there, {@code BEGIN} or {@code END}; {@code null} when both are
+     * @param label the block type, such as {@code RSA PRIVATE KEY}
+     * @param text the text between the BEGIN and END lines
+     * @param missing the missing line, {@code BEGIN} or {@code END}; {@code null} if both are present
      */
     record Block(String label, String text, @Nullable String missing) {
         boolean isPrivateKey() {
             return label.endsWith("PRIVATE KEY");
         }
 
-        /** Also one with the remarks of openssl on what it is trusted for ({@code TRUSTED CERTIFICATE}), which do not count. */
+        /** Also true for OpenSSL's {@code TRUSTED CERTIFICATE}, whose trust attributes are ignored. */
         boolean isCertificate() {
             return label.endsWith("CERTIFICATE");
         }
@@ -55,9 +55,9 @@ final class PemText {
         }
 
         /**
-         * The content, in DER.
+         * Returns the decoded DER content.
          *
-         * @throws IOException when the text is damaged; the message says how, as a clause
+         * @throws IOException if the block is corrupt; the message is a clause that describes the problem
          */
         byte[] content() throws IOException {
             if (missing != null) {
@@ -71,7 +71,7 @@ final class PemText {
         }
     }
 
-    /** Finds the blocks. Whether they are damaged shows when their content is asked for. */
+    /** Splits a file into blocks. Corruption is reported only when a block is decoded. */
     static PemText of(byte[] file) {
         String text = new String(file, StandardCharsets.ISO_8859_1);
         Matcher edge = EDGE.matcher(text);
@@ -86,7 +86,7 @@ final class PemText {
             if (open != null) {
                 blocks.add(new Block(open, between, closes ? null : "END"));
             }
-            // A last line twice has nothing between.
+            // Ignore a duplicated END line, which has no text before it.
             if (!begins && !closes && !between.isBlank()) {
                 blocks.add(new Block(label, between, "BEGIN"));
             }
@@ -99,16 +99,16 @@ final class PemText {
         return new PemText(blocks);
     }
 
-    /** The first private key, in whatever form. */
+    /** Returns the first private key block, in any format. */
     Optional<Block> privateKey() {
         return blocks.stream().filter(Block::isPrivateKey).findFirst();
     }
 
     /**
-     * All certificates.
+     * Returns all certificates.
      *
-     * @throws CertificateException when one of them is none
-     * @throws IOException when the text of one is damaged
+     * @throws CertificateException if a block does not contain a valid certificate
+     * @throws IOException if the PEM encoding of a block is corrupt
      */
     List<X509Certificate> certificates() throws CertificateException, IOException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");

@@ -17,20 +17,20 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Whether it is found out that a certificate was revoked. The addresses to ask stand in the certificate, so that a handshake may
- * take as long as their servers do.
+ * Settings for certificate revocation checks. The URLs come from the certificate, and a handshake blocks until those
+ * servers respond.
  *
- * @param lists by the lists of the authorities
- * @param online by asking the authorities for this one certificate
+ * @param lists whether to check certificate revocation lists (CRLs)
+ * @param online whether to check with OCSP
  */
 record Revocation(boolean lists, boolean online) {
     private static final String LISTS = "ssl.crl";
     private static final String ONLINE = "ssl.ocsp";
 
     /**
-     * The settings for it.
+     * Returns the revocation settings.
      *
-     * @param prefix what the standard keys begin with
+     * @param prefix the prefix of the ZooKeeper keys
      */
     static List<Setting> declared(String prefix) {
         return List.of(
@@ -49,8 +49,8 @@ record Revocation(boolean lists, boolean online) {
     /**
      * Reads the settings.
      *
-     * @param prefix as in {@link #declared}
-     * @param hasAuthorities whether the authorities' certificates are given, without which nothing can be found out
+     * @param prefix the key prefix, as in {@link #declared}
+     * @param hasAuthorities whether a trust store is configured, which revocation checks require
      */
     static Revocation read(Settings settings, String prefix, boolean hasAuthorities) {
         Revocation revocation = new Revocation(settings.flag(LISTS), settings.flag(ONLINE));
@@ -66,7 +66,7 @@ record Revocation(boolean lists, boolean online) {
         return lists || online;
     }
 
-    /** What decides on the certificates of others. */
+    /** Creates trust managers that validate peer certificates with these checks. */
     TrustManager[] trustManagers(KeyStore authorities) throws GeneralSecurityException {
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(authorities, new X509CertSelector());
         parameters.setRevocationEnabled(isAsked());

@@ -18,20 +18,20 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys and authorities as they were in the files at one moment, ready for handshakes.
+ * An SSL context built from one version of the key and trust stores.
  *
- * @param context what makes the engines
- * @param files what it was made of; empty where a class has made it
- * @param text for the log
+ * @param context creates the engines
+ * @param files the material loaded from the files; empty if a class supplies the context
+ * @param text a description for log messages
  */
 record ServerContext(SSLContext context, Optional<FromFiles> files, String text) {
     /**
-     * What came out of files.
+     * The material loaded from the files.
      *
-     * @param certificate the server's own; where there are several, the one that ends first
+     * @param certificate the server's certificate; if there are several, the one that expires first
      * @param leaves the certificate of each key
-     * @param keys what gives engines the server's key
-     * @param trust what decides on certificates of others
+     * @param keys the key managers
+     * @param trust the trust manager for peer certificates
      */
     record FromFiles(
             X509Certificate certificate,
@@ -39,15 +39,15 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
             List<KeyManager> keys,
             X509ExtendedTrustManager trust) {}
 
-    /** Sessions that clients may take up again. The runtime's own bound is twenty thousand, each with the client's certificates. */
+    /** Size of the session resumption cache. The JDK's default is about 20,000, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;
-    /** A session that is taken up again is not checked again: this is how long a client outlives its certificate. */
+    /** A resumed session is not validated again, so a client can connect this long after its certificate is invalid. */
     private static final int SESSION_SECONDS = 3600;
 
     /**
-     * Makes one.
+     * Builds a context from file contents.
      *
-     * @param authorities that clients' certificates come from; without, those the Java runtime trusts
+     * @param authorities the trust store for client certificates; if empty, the JDK's default CAs are trusted
      */
     static ServerContext of(StoreContent keys, Optional<StoreContent> authorities, Revocation revocation)
             throws StoreException {
@@ -71,12 +71,12 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
         }
     }
 
-    /** One that a class has made. */
+    /** Wraps a context that a supplier class created. */
     static ServerContext supplied(SSLContext context, String className) {
         return new ServerContext(context, Optional.empty(), "the context of " + className);
     }
 
-    /** What shows a certificate to the other side, and proves that the key is there. */
+    /** Creates the key managers that present this process's certificates and keys. */
     static KeyManager[] keyManagers(StoreContent keys, Stores.OwnKeys own) throws StoreException {
         try {
             KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
@@ -92,29 +92,30 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
     }
 
     /**
-     * What decides on certificates of the other side.
+     * Creates the trust manager for peer certificates.
      *
-     * @param trusted the authorities they come from; {@code null} for those of the runtime
+     * @param trusted the trusted CAs, or {@code null} for the JDK's defaults
      */
     static X509ExtendedTrustManager trustManager(@Nullable KeyStore trusted, Revocation revocation)
             throws GeneralSecurityException {
         TrustManager[] managers;
         if (trusted == null) {
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            // The runtime's own authorities.
+            // Null selects the JDK's default trust store.
             factory.init((KeyStore) null);
             managers = factory.getTrustManagers();
         } else {
             managers = revocation.trustManagers(trusted);
         }
-        // The factories of the runtime make one, of this kind.
+        // The JDK's factories return exactly one trust manager, of this type.
         return (X509ExtendedTrustManager) managers[0];
     }
 
     /**
-     * A context for one link alone: its session is not taken up again, so that each link is checked by itself.
+     * Returns a new context for a single connection, which prevents session resumption, so that every connection is
+     * verified. A supplied context is returned unchanged.
      *
-     * @param check makes of what decides on certificates what decides on that of the other side. It is not asked where a class has made the context
+     * @param check wraps the trust manager with the checks for this peer; not called for a supplied context
      */
     SSLContext forOneLink(UnaryOperator<X509ExtendedTrustManager> check) {
         if (files.isEmpty()) {
@@ -138,7 +139,7 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
                 .orElseThrow();
     }
 
-    /** The server's own certificate, where it is known. */
+    /** Returns the server's certificate, or empty if a class supplies the context. */
     Optional<X509Certificate> certificate() {
         return files.map(FromFiles::certificate);
     }
@@ -148,7 +149,7 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
         return files.map(FromFiles::leaves).orElse(List.of());
     }
 
-    /** Whether clients can accept the certificate at a time. */
+    /** Returns whether the certificate is within its validity period at the given time. True if it is unknown. */
     boolean isValidAt(long wallMillis) {
         Instant at = Instant.ofEpochMilli(wallMillis);
         return certificate()

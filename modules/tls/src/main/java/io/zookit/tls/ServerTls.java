@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server's side of TLS for one port, as a plugin's settings describe it. When the files have changed, connections from then on are made
- * with the new ones, and those there are stay. All methods may be called by any thread.
+ * Server-side TLS for one port, configured from a plugin's settings. After changed files are reloaded, new connections
+ * use them, and existing connections are unaffected. Thread-safe.
  */
 public final class ServerTls {
-    /** How often {@link #refresh} is worth a call. */
+    /** The recommended interval between calls of {@link #refresh}. */
     public static final int REFRESH_MILLIS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
@@ -39,17 +39,20 @@ public final class ServerTls {
     private static final String AUTHORITIES = "ssl.trustStore";
     private static final String SCHEME = "ssl.authProvider";
 
-    /** Empty where a class has made the context, which then is the one for good. */
+    /** Empty if a class supplies the context, which is then never reloaded. */
     private final Optional<Files> files;
 
     private final TlsRules rules;
     private final ServerClock clock;
     private volatile ServerContext current;
 
-    // Guarded by this, as all below.
+    // This field and all following ones are guarded by this.
     private final ExpiryNotice expiry = new ExpiryNotice();
     private byte[] seen = {};
-    /** What was found unusable a look ago: files that belong together are often written one after the other. */
+    /**
+     * Digest of the files that were unusable at the previous check. An error is logged only if they are still the same,
+     * because related files are often updated one after another.
+     */
     private byte[] doubted = {};
 
     private boolean told;
@@ -85,9 +88,9 @@ public final class ServerTls {
     }
 
     /**
-     * The settings a plugin declares to have TLS. Their names begin with {@code ssl.}.
+     * Returns the settings that a plugin declares for TLS. Their names start with {@code ssl.}.
      *
-     * @param prefix of the standard keys that mean the same: {@code ssl.} for the port of clients
+     * @param prefix the prefix of the equivalent ZooKeeper keys; {@code ssl.} for the client port
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
@@ -117,20 +120,20 @@ public final class ServerTls {
     }
 
     /**
-     * Reads settings and files, for the port of clients.
+     * Reads the settings and loads the files for the client port.
      *
-     * @throws io.zookit.spi.SettingException when they cannot be used; the message names the file and what is wrong with it
+     * @throws io.zookit.spi.SettingException if a setting or file is unusable; the message names it and the problem
      */
     public static ServerTls open(Settings settings, ServerClock clock) {
         return open(settings, clock, "ssl.");
     }
 
     /**
-     * Reads settings and files.
+     * Reads the settings and loads the files.
      *
-     * @param prefix of the standard keys, as in {@link #settings}: what people read names them
-     * @throws SettingException when they cannot be used; the message names the file and what is wrong with it. It has a cause when that lies in a
-     *     file, which may be another one a moment later
+     * @param prefix the key prefix for messages, as in {@link #settings}
+     * @throws SettingException if a setting or file is unusable; the message names it and the problem. The exception
+     *     has a cause if the problem is in a file, in which case a retry may succeed
      */
     public static ServerTls open(Settings settings, ServerClock clock, String prefix) {
         if (!settings.text(SCHEME).orElse("").equals("x509")) {
@@ -162,11 +165,11 @@ public final class ServerTls {
         }
     }
 
-    /** What this Java runtime can do. */
+    /** Returns the protocols and cipher suites that this Java runtime supports. */
     static SSLParameters supported() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            // Without this the runtime would read all authorities it trusts.
+            // The empty array keeps the JDK from loading its default trust store.
             context.init(null, new TrustManager[0], null);
             return context.getSupportedSSLParameters();
         } catch (NoSuchAlgorithmException | KeyManagementException impossible) {
@@ -190,30 +193,30 @@ public final class ServerTls {
         tellOfEnd();
     }
 
-    /** Says so in the log when the certificate is about to end. To be called now and then, unless {@link #refresh} is. */
+    /** Logs a warning if the certificate expires soon. Call periodically, unless {@link #refresh} is called. */
     public synchronized void tellOfEnd() {
         current.certificate().flatMap(own -> expiry.at(clock.wallMillis(), own)).ifPresent(LOG::warn);
     }
 
-    /** What is not in files. */
+    /** Returns the protocol, cipher suite and client authentication settings. */
     TlsRules rules() {
         return rules;
     }
 
-    /** What the files say now. */
+    /** Returns the context for new connections. */
     ServerContext current() {
         return current;
     }
 
-    /** Whether a handshake may wait for servers elsewhere. */
+    /** Returns whether revocation checks are enabled, in which case a handshake may block on remote servers. */
     public boolean asksElsewhere() {
         return files.isPresent() && files.get().revocation().isAsked();
     }
 
     /**
-     * Begins the server's side of a connection.
+     * Creates a server-mode engine for one connection.
      *
-     * @param client where it comes from
+     * @param client the remote address
      */
     public SSLEngine engine(InetSocketAddress client) {
         SSLEngine engine = current.context().createSSLEngine(client.getAddress().getHostAddress(), client.getPort());
@@ -225,11 +228,11 @@ public final class ServerTls {
     }
 
     /**
-     * Begins the server's side of a connection that a thread of its own reads and writes. The handshake comes with the first of both.
+     * Layers TLS over an accepted blocking socket. The handshake starts with the first read or write.
      *
-     * @param accepted the connection, which is closed with the result
-     * @param read what was read of it before
-     * @throws IOException when the connection has ended
+     * @param accepted the underlying socket, which is closed when the result is closed
+     * @param read the bytes that were already read from the socket
+     * @throws IOException if the connection is closed
      */
     public SSLSocket socket(Socket accepted, InputStream read) throws IOException {
         SSLSocket socket = (SSLSocket) current.context().getSocketFactory().createSocket(accepted, read, true);
@@ -239,14 +242,17 @@ public final class ServerTls {
         return socket;
     }
 
-    /** Days until the certificate ends, parts of a day included; negative when it has, and no number where it is not known. */
+    /** Returns the fractional days until the certificate expires: negative if it has expired, NaN if it is unknown. */
     public double certificateDays() {
         return current.certificate()
                 .map(own -> (own.getNotAfter().toInstant().toEpochMilli() - clock.wallMillis()) / MILLIS_PER_DAY)
                 .orElse(Double.NaN);
     }
 
-    /** Looks whether the files have changed, and takes them if they are good. Reads files; to be called now and then. */
+    /**
+     * Reloads the files if they have changed and are usable, and warns of an expiring certificate. Performs file I/O.
+     * Call periodically.
+     */
     public synchronized void refresh() {
         if (files.isPresent()) {
             refresh(files.get());
@@ -291,7 +297,7 @@ public final class ServerTls {
         doubted = digest;
     }
 
-    /** Where the files are, and whether revoked certificates count. */
+    /** The file locations and the revocation settings. */
     private record Files(StoreSettings keys, Optional<StoreSettings> authorities, Revocation revocation) {
         Contents read() throws StoreException {
             return new Contents(
@@ -302,7 +308,7 @@ public final class ServerTls {
         }
     }
 
-    /** All files at one moment. */
+    /** The contents of all files from one read. */
     private record Contents(StoreContent keys, Optional<StoreContent> authorities) {
         byte[] digest() {
             MessageDigest digest = StoreContent.newDigest();

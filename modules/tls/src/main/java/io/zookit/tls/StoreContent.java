@@ -11,23 +11,23 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 
 /**
- * The bytes of a store's files at one moment. What is compared with an earlier moment is then exactly what is used.
+ * The contents of a key store or trust store from one read. Change detection and loading use the same bytes.
  *
- * @param settings where they were found
- * @param file the one with the certificates
- * @param bytes what it holds
- * @param type its form
- * @param key the private key, where a PEM file has none and the file {@code .key} beside it does
- * @param password opens it
+ * @param settings the settings that locate the store
+ * @param file the file that contains the certificates
+ * @param bytes the contents of that file
+ * @param type the format of that file
+ * @param key the contents of the adjacent {@code .key} file, if the PEM file contains no key
+ * @param password the password of the store
  */
 record StoreContent(
         StoreSettings settings, Path file, byte[] bytes, StoreType type, Optional<byte[]> key, String password) {
-    /** The names in a Secret of Kubernetes. */
+    /** File names in a Kubernetes TLS Secret. */
     private static final String CERTIFICATE_OF_SECRET = "tls.crt";
 
     private static final String AUTHORITY_OF_SECRET = "ca.crt";
 
-    /** Reads the files of a store with the server's own key. */
+    /** Reads the files of a key store. */
     static StoreContent ofKeys(StoreSettings settings) throws StoreException {
         StoreContent content = read(settings, CERTIFICATE_OF_SECRET);
         if (content.type != StoreType.PEM
@@ -43,7 +43,7 @@ record StoreContent(
         return new StoreContent(settings, content.file, content.bytes, content.type, key, content.password);
     }
 
-    /** Reads the file of a store with the certificates of authorities. */
+    /** Reads the file of a trust store. */
     static StoreContent ofAuthorities(StoreSettings settings) throws StoreException {
         return read(settings, AUTHORITY_OF_SECRET);
     }
@@ -94,7 +94,7 @@ record StoreContent(
         }
         Path file = settings.passwordPath().get();
         try {
-            // Editors end the last line, which is no part of the password.
+            // Strip the trailing newline that editors add.
             return Files.readString(file).replaceFirst("\\r?\\n\\z", "");
         } catch (IOException unreadable) {
             throw settings.wrongPasswordPath(reason(file, unreadable), unreadable);
@@ -110,19 +110,19 @@ record StoreContent(
                 : file + " cannot be read (" + unreadable + ").";
     }
 
-    /** Adds all of it to a digest, which changes when anything of it does. */
+    /** Adds the certificates, key and password to a digest, for change detection. */
     void addTo(MessageDigest digest) {
         digest.update(bytes);
         key.ifPresent(digest::update);
         digest.update(password.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A new digest for {@link #addTo}. */
+    /** Returns a new digest for {@link #addTo}. */
     static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
-            // Every Java runtime has it.
+            // Every Java runtime supports SHA-256.
             throw new IllegalStateException(impossible);
         }
     }

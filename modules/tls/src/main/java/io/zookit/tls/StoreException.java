@@ -1,13 +1,15 @@
 package io.zookit.tls;
 
-/** A file of keys or certificates cannot be used. The message says which file, what is wrong and what to do. */
+/** Signals an unusable key store or trust store. The message names the file, the problem and the fix. */
 final class StoreException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final String setting;
 
     /**
-     * @param setting the name of the setting to look at
+     * Creates an exception with a cause.
+     *
+     * @param setting the name of the setting to correct
      */
     StoreException(String setting, String message, Throwable cause) {
         super(message, cause);
@@ -15,7 +17,9 @@ final class StoreException extends Exception {
     }
 
     /**
-     * @param setting the name of the setting to look at
+     * Creates an exception without a cause.
+     *
+     * @param setting the name of the setting to correct
      */
     StoreException(String setting, String message) {
         super(message);
@@ -26,7 +30,7 @@ final class StoreException extends Exception {
         return setting;
     }
 
-    /** The message; there always is one. */
+    /** Returns the message, which is never null. */
     String text() {
         return String.valueOf(getMessage());
     }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a store of keys or certificates is, and how it is read.
+ * The location, format and password of a key store or trust store.
  *
- * @param store what its settings begin with, such as {@code ssl.keyStore}
- * @param key what the standard keys begin with that mean the same
- * @param location a file, or a directory that is laid out as a Secret of Kubernetes
- * @param type the form of the file; empty to find out
- * @param password opens it; may be empty
- * @param passwordPath a file with the password, which counts more
+ * @param store the prefix of its settings, such as {@code ssl.keyStore}
+ * @param key the prefix of the equivalent ZooKeeper keys
+ * @param location a file, or a directory with the layout of a Kubernetes Secret
+ * @param type the file format; empty to detect it
+ * @param password the password; may be empty
+ * @param passwordPath a file that contains the password; takes precedence if set
  */
 record StoreSettings(
         String store,
@@ -30,10 +30,10 @@ record StoreSettings(
     private static final String PASSWORD_PATH = ".passwordPath";
 
     /**
-     * The settings of a store.
+     * Returns the settings of a store.
      *
-     * @param prefix of the standard keys, before the name of the store
-     * @param what the file holds
+     * @param prefix the part of the ZooKeeper keys that precedes the store name
+     * @param what the description of the location setting
      */
     static List<Setting> declared(String store, String prefix, String what) {
         return List.of(
@@ -55,7 +55,7 @@ record StoreSettings(
         return prefix + store.substring("ssl.".length());
     }
 
-    /** Reads them; nothing when no location is set. */
+    /** Reads the settings of a store. Returns empty if no location is set. */
     static Optional<StoreSettings> read(String store, String prefix, Settings settings) {
         return path(store + LOCATION, settings)
                 .map(location -> new StoreSettings(

@@ -5,22 +5,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The form of a file with keys or certificates. */
+/** The file format of a key store or trust store. */
 enum StoreType {
     /** Text with blocks between {@code BEGIN} and {@code END}. */
     PEM,
-    /** Java's own old form. */
+    /** Java's legacy key store format. */
     JKS,
-    /** What {@code keytool} writes today, and {@code openssl pkcs12}. */
+    /** The format that current {@code keytool} versions and {@code openssl pkcs12} write. */
     PKCS12,
-    /** Of the library Bouncy Castle, where the Java runtime was given it. */
+    /** Bouncy Castle's format, which requires its provider to be installed in the Java runtime. */
     BCFKS;
 
     private static final String BCFKS_ENDING = ".bcfks";
     private static final int JKS_MAGIC = 0xfe;
     private static final int JCEKS_MAGIC = 0xcececece;
 
-    /** Reads the word of a configuration, in any case. */
+    /** Parses a configuration value, ignoring case. */
     static Optional<StoreType> of(String word) {
         for (StoreType each : values()) {
             if (each.name().equals(word.strip().toUpperCase(Locale.ROOT))) {
@@ -34,7 +34,7 @@ enum StoreType {
         return content.length >= Integer.BYTES && ByteBuffer.wrap(content).getInt() == JCEKS_MAGIC;
     }
 
-    /** Finds out from the file itself, whose name may end in anything. */
+    /** Detects the format from the contents. Only BCFKS is recognized by its file extension. */
     static StoreType found(String fileName, byte[] content) {
         if (fileName.toLowerCase(Locale.ROOT).endsWith(BCFKS_ENDING)) {
             return BCFKS;

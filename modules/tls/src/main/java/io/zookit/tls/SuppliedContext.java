@@ -6,16 +6,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** A context that a class of the operator makes, where keys are in no files: in a module for them, or with an agent. */
+/**
+ * Obtains the SSL context from an operator-provided class, for keys that are held in a hardware security module or by
+ * an agent rather than in files.
+ */
 final class SuppliedContext {
     static final String SETTING = "ssl.context.supplier.class";
 
     private SuppliedContext() {}
 
     /**
-     * Has the class make one, if a class is set.
+     * Calls the supplier class, or returns empty if none is configured.
      *
-     * @throws io.zookit.spi.SettingException when it does not; the message says why
+     * @throws io.zookit.spi.SettingException if the class cannot be loaded or does not supply a context
      */
     static Optional<ServerContext> read(Settings settings) {
         return settings.text(SETTING)
@@ -26,7 +29,7 @@ final class SuppliedContext {
 
     private static SSLContext make(Settings settings, String name) {
         try {
-            // The class path of the server, which is no part of any plugin.
+            // Load from the server's class path, because the class is not part of a plugin.
             Class<?> type = Class.forName(name, true, ClassLoader.getSystemClassLoader());
             if (type.getConstructor().newInstance() instanceof Supplier<?> supplier
                     && supplier.get() instanceof SSLContext context) {

@@ -11,12 +11,12 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a port agrees to: everything about TLS that is not in files.
+ * The TLS parameters of a port or client, other than key material.
  *
- * @param protocols that are accepted
- * @param cipherSuites that are accepted, the preferred first
- * @param clientAuth whether clients show a certificate
- * @param clientNames whether the other side's certificate has to be for the host it is at
+ * @param protocols the enabled protocol versions
+ * @param cipherSuites the enabled cipher suites, in order of preference
+ * @param clientAuth the client certificate policy
+ * @param clientNames whether the peer's certificate must match its host
  */
 record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth clientAuth, boolean clientNames) {
     static final String CLIENT_AUTH = "ssl.clientAuth";
@@ -29,10 +29,10 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     private static final String NEWEST = "TLSv1.3";
     /** The default for clients and between servers: ZooKeeper before 3.9 enables only TLS 1.2. */
     private static final String EITHER = "TLSv1.3,TLSv1.2";
-    /** The suites of TLS 1.3 leave open how the key is agreed on, so that their names have no such word. */
+    /** Occurs only in the names of suites for TLS 1.2 and earlier; TLS 1.3 suites do not name a key exchange. */
     private static final String BEFORE_NEWEST = "_WITH_";
 
-    /** What Apache ZooKeeper 3.9 accepts, in its order. */
+    /** The default suites of Apache ZooKeeper 3.9, in the same order. */
     private static final List<String> DEFAULT_SUITES = List.of(
             "TLS_AES_256_GCM_SHA384",
             "TLS_AES_128_GCM_SHA256",
@@ -77,7 +77,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
         return setting(PROTOCOL, prefix, EITHER, "The TLS versions to accept if ssl.enabledProtocols is not set.");
     }
 
-    /** Those of a client, which decides on the server's certificate and not on that of others. */
+    /** Returns the settings for a client, which verifies only the server's certificate. */
     static List<Setting> declaredForClients(String prefix) {
         return List.of(
                 setting(
@@ -99,10 +99,10 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     }
 
     /**
-     * Reads the settings.
+     * Reads the settings of a server.
      *
-     * @param prefix of the standard keys that mean the same
-     * @param supported what the Java runtime can do
+     * @param prefix the prefix of the equivalent ZooKeeper keys
+     * @param supported the protocols and cipher suites that the Java runtime supports
      */
     static TlsRules read(Settings settings, String prefix, SSLParameters supported) {
         List<String> protocols = protocols(settings, supported);
@@ -115,7 +115,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                 settings.flag(NAMES) && settings.flag(CLIENT_NAMES));
     }
 
-    /** The same for a client, whose settings are {@link #declaredForClients}. */
+    /** Reads the settings of a client, as declared by {@link #declaredForClients}. */
     static TlsRules ofClient(Settings settings, String prefix, SSLParameters supported) {
         List<String> protocols = protocols(settings, supported);
         return new TlsRules(
@@ -166,12 +166,12 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                 .toList();
     }
 
-    /** The same, but that names are left to another check. */
+    /** Returns a copy without hostname verification, for callers that verify host names themselves. */
     TlsRules withoutNames() {
         return new TlsRules(protocols, cipherSuites, clientAuth, false);
     }
 
-    /** Makes an engine keep to them. */
+    /** Applies these rules to the parameters of an engine or socket. */
     void applyTo(SSLParameters parameters) {
         parameters.setProtocols(protocols.toArray(new String[0]));
         parameters.setCipherSuites(cipherSuites.toArray(new String[0]));

@@ -1,6 +1,6 @@
 /**
- * TLS as the settings of Apache ZooKeeper describe it: {@link io.zookit.tls.ServerTls} makes the engines of a port from files, and takes
- * them up again when they change.
+ * TLS configured with Apache ZooKeeper's settings. {@link io.zookit.tls.ServerTls} creates the engines for a port from
+ * key and trust stores, and reloads the stores when they change.
  */
 @NullMarked
 package io.zookit.tls;
