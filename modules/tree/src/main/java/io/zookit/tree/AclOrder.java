@@ -3,7 +3,10 @@ package io.zookit.tree;
 import io.zookit.model.Acl;
 import java.util.List;
 
-/** A total order of ACL entries and lists. Clients choose ids and can make their hash codes collide, so sets of them are sorted, not hashed. */
+/**
+ * A total order of ACL entries and lists. Clients choose the IDs and can make their hash codes collide, so collections
+ * of ACLs are sorted instead of hashed.
+ */
 public final class AclOrder {
     private AclOrder() {}
 

@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one copy of every ACL in use: a million znodes mostly share a handful. By value, never by a number of our own. */
+/** Interns ACLs by value, with reference counts. Even a million znodes usually share only a few distinct ACLs. */
 final class AclTable {
     private final Map<List<Acl>, SharedAcl> byValue = new TreeMap<>(AclOrder::compareLists);
 
-    /** Znodes are created in runs with the same list: comparing with the last one saves the lookup. */
+    /** Caches the last result, because consecutive creates usually have the same ACL. */
     private @Nullable SharedAcl last;
 
-    /** The shared copy of a list, with one more znode that uses it. */
+    /** Returns the shared copy of an ACL and increments its reference count. */
     SharedAcl use(List<Acl> acl) {
         SharedAcl shared = last;
         if (shared == null || !shared.list.equals(acl)) {
             shared = byValue.get(acl);
             if (shared == null) {
-                // The one list that is known to allow everything without a look into it.
+                // Reuse the constant, so that access checks can recognize the open ACL by identity.
                 shared = new SharedAcl(acl.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(acl));
                 byValue.put(shared.list, shared);
             }
@@ -29,7 +29,7 @@ final class AclTable {
         return shared;
     }
 
-    /** One znode less uses the list; unused ones go. */
+    /** Decrements the reference count of an ACL and removes the ACL if it is no longer used. */
     void release(SharedAcl shared) {
         shared.uses--;
         if (shared.uses == 0) {
@@ -40,12 +40,12 @@ final class AclTable {
         }
     }
 
-    /** Number of distinct lists in use. */
+    /** Returns the number of distinct ACLs in use. */
     int size() {
         return byValue.size();
     }
 
-    /** A list with the number of znodes that use it. */
+    /** An ACL with the number of znodes that use it. */
     static final class SharedAcl {
         final List<Acl> list;
         private int uses;

@@ -1,13 +1,13 @@
 package io.zookit.tree;
 
-/** What was loaded is no tree, so the snapshot is damaged: another one has to be loaded instead. */
+/** Thrown when a snapshot is corrupt: its znodes do not form a tree. The caller must load another snapshot. */
 public final class BrokenSnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /**
-     * A broken snapshot.
+     * Creates the exception.
      *
-     * @param message what is wrong with which znode, and what to do
+     * @param message the affected znode, the problem and the remedy
      */
     public BrokenSnapshotException(String message) {
         super(message);

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes of a tree, one written after the other into one array, which is used again when they are forgotten. Objects that live for seconds
- * and go in the order they came would be most of what a garbage collector has to copy under a load of writes.
+ * A page of recent tree changes, serialized into one array that is reused after the changes are evicted. As separate
+ * objects, the changes would live for seconds and make up most of what the garbage collector copies under write load.
  */
 final class ChangePage {
-    /** A zxid, a kind, the place of a list in {@link #acls}, and the length of a path. */
+    /** The header of a change: the zxid, the kind, an index into {@link #acls}, and the length of the path. */
     private static final int HEADER_BYTES = Long.BYTES + 1 + 2 * Integer.BYTES;
 
     private static final int ZXID = 0;
@@ -24,7 +24,7 @@ final class ChangePage {
 
     private final ByteBuffer changes;
 
-    /** The lists of the changes; znodes share theirs, so that one that is the same as before takes no memory. */
+    /** The ACLs of the changes. Consecutive changes with the same shared ACL use one entry. */
     private final List<List<Acl>> acls = new ArrayList<>(List.of(Acl.OPEN_UNSAFE));
 
     private int aclBytes;
@@ -34,7 +34,7 @@ final class ChangePage {
         changes = ByteBuffer.allocate(bytes);
     }
 
-    /** An empty page of so many bytes, or of as many more as one change of a path takes. */
+    /** Returns an empty page of the given size, enlarged if necessary to hold one change of the given path. */
     static ChangePage of(int bytes, String path) {
         return new ChangePage(Math.max(bytes, bytesOf(path)));
     }
@@ -43,15 +43,15 @@ final class ChangePage {
         return HEADER_BYTES + NameBytes.length(path, 0, path.length());
     }
 
-    /** Whether a change of a path can be added. */
+    /** Returns whether a change of the given path fits into this page. */
     boolean hasRoom(String path) {
         int bytesMax = HEADER_BYTES + path.length() * NameBytes.CHARACTER_BYTES_MAX;
-        // The characters are counted only where the answer depends on them.
+        // Compute the exact length only if the upper bound does not fit.
         return (changes.remaining() >= bytesMax || changes.remaining() >= bytesOf(path))
                 && aclBytes < changes.capacity();
     }
 
-    /** Adds a change, for which there is room. */
+    /** Appends a change. The caller must have checked {@link #hasRoom}. */
     void add(long zxid, Kind kind, String path, List<Acl> acl) {
         if (acls.get(acls.size() - 1) != acl) {
             acls.add(acl);
@@ -90,39 +90,39 @@ final class ChangePage {
         return sum;
     }
 
-    /** Forgets its changes. */
+    /** Removes all changes. */
     void clear() {
         changes.clear();
         acls.subList(1, acls.size()).clear();
         aclBytes = 0;
     }
 
-    /** The zxid of the newest change. */
+    /** Returns the zxid of the newest change. */
     long lastZxid() {
         return lastZxid;
     }
 
-    /** About how much memory it takes. */
+    /** Returns the approximate memory use of this page. */
     int bytes() {
         return changes.capacity() + aclBytes;
     }
 
-    /** Where the newest change ends; the oldest begins at 0. */
+    /** Returns the offset after the newest change. The oldest change is at offset 0. */
     int end() {
         return changes.position();
     }
 
-    /** Where the change after the one at a place begins. */
+    /** Returns the offset of the change that follows the one at the given offset. */
     int next(int place) {
         return place + HEADER_BYTES + changes.getInt(place + PATH_BYTES);
     }
 
-    /** The zxid of the change at a place. */
+    /** Returns the zxid of the change at an offset. */
     long zxid(int place) {
         return changes.getLong(place + ZXID);
     }
 
-    /** The change at a place. */
+    /** Decodes the change at an offset. */
     Change change(int place) {
         String path = NameBytes.text(changes.array(), place + HEADER_BYTES, changes.getInt(place + PATH_BYTES));
         return new Change(zxid(place), kindOf(changes.get(place + KIND)), path, acls.get(changes.getInt(place + ACL)));

@@ -5,12 +5,15 @@ import io.zookit.model.PersistedStat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What proposed transactions make of one znode. Never changed once it is in a {@link PendingTree}: each change makes a new one. */
+/**
+ * The predicted state of a znode after a proposed transaction. It is never modified once it is in a
+ * {@link PendingTree}; each further change creates a new instance.
+ */
 final class ChangedZnode implements PendingZnode {
-    /** The transaction that makes it so. */
+    /** The zxid of the transaction that produces this state. */
     final long zxid;
 
-    /** The znode of the committed tree that is changed; {@code null} when it is only proposed. */
+    /** The corresponding znode of the committed tree; {@code null} if its creation was not yet applied. */
     final @Nullable Znode committed;
 
     boolean exists = true;
@@ -30,10 +33,10 @@ final class ChangedZnode implements PendingZnode {
     private int dataOffset;
     private int dataLength;
 
-    /** Its part of the tree's digest, see {@link NodeDigest}; 0 when it does not count. */
+    /** Its contribution to the tree digest (see {@link NodeDigest}); 0 if it is excluded from the digest. */
     int digest;
 
-    /** A znode as it is or is proposed to be, about to be changed by one more transaction. */
+    /** Copies a committed or predicted znode, as the basis for the change of one more transaction. */
     ChangedZnode(PendingZnode basis, long zxid) {
         this.zxid = zxid;
         committed = basis instanceof ChangedZnode changed ? changed.committed : (Znode) basis;
@@ -54,7 +57,7 @@ final class ChangedZnode implements PendingZnode {
         dataLength = basis.dataLength();
     }
 
-    /** A new znode. */
+    /** Creates the prediction for a new znode. */
     ChangedZnode(PersistedStat stat, boolean ephemeral, List<Acl> acl, byte[] content, int dataLength) {
         zxid = stat.czxid();
         committed = null;

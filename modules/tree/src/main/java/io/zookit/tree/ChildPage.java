@@ -3,19 +3,19 @@ package io.zookit.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some children of one znode: those whose hashes begin with the same bits. Found by open addressing, in an array of hashes beside the
- * one of znodes, so that a name that is not there is found missing, and a znode is moved, without a look at any znode.
+ * One page of a {@code ChildTable}: the children whose hashes share a prefix. It is an open-addressing hash table that
+ * stores the hashes in a parallel array, so a failed lookup or a move of entries does not have to read the znodes.
  */
 final class ChildPage {
     private static final int FIRST_SLOTS = 2;
 
-    /** Slots of the largest page that is not split instead of growing. */
+    /** A full page of this many slots is split instead of enlarged. */
     private static final int SLOTS_MAX = 512;
 
-    /** In the array of hashes: whatever the hash, a slot that is taken is not 0. */
+    /** Set in every stored hash, so that an occupied slot is never 0. */
     private static final int TAKEN = 1 << NameHash.BITS;
 
-    /** How many leading bits its hashes have in common. */
+    /** The number of leading bits that all hashes in this page share. */
     final int depth;
 
     private int[] hashes;
@@ -28,7 +28,7 @@ final class ChildPage {
         nodes = new Znode[slots];
     }
 
-    /** The page of a directory that has only one. */
+    /** Returns the initial page of a table. */
     static ChildPage first() {
         return new ChildPage(0, FIRST_SLOTS);
     }
@@ -41,13 +41,13 @@ final class ChildPage {
         return nodes.length;
     }
 
-    /** The child in a slot, {@code null} when it is free. */
+    /** Returns the child in a slot, or {@code null} if the slot is free. */
     @Nullable
     Znode slot(int index) {
         return nodes[index];
     }
 
-    /** The child named by the characters {@code from} to {@code to} of a path, whose hash is given. */
+    /** Finds the child whose name is the characters {@code from} to {@code to} of a path, given the name's hash. */
     @Nullable
     Znode find(String path, int from, int to, int hash) {
         int[] taken = hashes;
@@ -64,22 +64,22 @@ final class ChildPage {
         return null;
     }
 
-    /** Whether one more child fits; three quarters of the slots are used. */
+    /** Returns whether one more child fits. The maximum load factor is three quarters. */
     boolean hasRoom() {
         return size < slots() - (slots() >>> 2) - (slots() == FIRST_SLOTS ? 1 : 0);
     }
 
-    /** Whether it is large enough to be split. */
+    /** Returns whether the page is large enough to be split. */
     boolean isLarge() {
         return slots() >= SLOTS_MAX;
     }
 
-    /** Whether two pages would be a small one together. */
+    /** Returns whether the two pages hold few enough children to be merged. */
     boolean fitsWith(ChildPage other) {
         return size + other.size <= SLOTS_MAX / 4;
     }
 
-    /** Adds a child that is not there yet. There is room. */
+    /** Adds a child. The child must be absent and the page must have a free slot. */
     void add(Znode child, int hash) {
         place(child, hash | TAKEN);
     }
@@ -95,7 +95,7 @@ final class ChildPage {
         size++;
     }
 
-    /** Takes a child out that is there, and closes the gap it leaves. */
+    /** Removes a child, which must be present, and shifts later entries back to close the gap. */
     void remove(Znode child, int hash) {
         int mask = hashes.length - 1;
         int gap = hash & mask;
@@ -106,7 +106,7 @@ final class ChildPage {
             gap = (gap + 1) & mask;
         }
         for (int index = (gap + 1) & mask; hashes[index] != 0; index = (index + 1) & mask) {
-            // An entry that is looked for from the gap, or from before it, moves there.
+            // Move the entry into the gap if its probe sequence starts at or before the gap.
             int home = hashes[index] & mask;
             if (((index - home) & mask) >= ((index - gap) & mask)) {
                 hashes[gap] = hashes[index];
@@ -119,12 +119,12 @@ final class ChildPage {
         size--;
     }
 
-    /** Gets twice as many slots. */
+    /** Doubles the number of slots. */
     void grow() {
         moveTo(slots() * 2);
     }
 
-    /** Gets rid of half of its slots as long as only an eighth of them is used. */
+    /** Halves the number of slots repeatedly, while less than an eighth of them are in use. */
     void shrink() {
         int slots = slots();
         while (slots > FIRST_SLOTS && size < slots >>> 3) {
@@ -154,9 +154,9 @@ final class ChildPage {
     }
 
     /**
-     * Distributes its children to two pages by the next bit of their hashes.
+     * Distributes the children over two new pages by the next bit of their hashes.
      *
-     * @return the page for 0, then the one for 1; of as many slots as this one
+     * @return the page for bit 0 and the page for bit 1, each with as many slots as this page
      */
     ChildPage[] split() {
         ChildPage[] halves = {new ChildPage(depth + 1, slots()), new ChildPage(depth + 1, slots())};
@@ -169,7 +169,7 @@ final class ChildPage {
         return halves;
     }
 
-    /** The page this one and the one beside it were split from, as far as one can tell. */
+    /** Returns a page that holds the children of this page and of its sibling; the inverse of a split. */
     ChildPage mergedWith(ChildPage other) {
         ChildPage merged = new ChildPage(depth - 1, SLOTS_MAX);
         merged.placeAll(hashes, nodes);

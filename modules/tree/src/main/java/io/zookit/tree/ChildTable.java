@@ -4,23 +4,26 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The children of one znode, found by name: extendible hashing. The leading bits of a hash say which {@link ChildPage} a child is in;
- * a page that is full is split by one bit more, and only the short array that leads to the pages is ever copied as a whole.
+ * The children of one znode, indexed by name with extendible hashing. The leading bits of a hash select a
+ * {@link ChildPage}. A full page is split on one more bit, and only the small array of page references is ever copied
+ * in full. A znode with a million children therefore never pauses the server to rehash, and it releases memory as its
+ * children are deleted.
  *
- * <p>So a directory of a million children never stops the server to rehash, and gives its memory back while it is emptied.
- *
- * <p>While a walk goes through the pages in the order of their hashes, children may be added: both halves of a page that is split lie
- * where it was, so a walk that has passed it has passed them. A merge could mix what was passed with what was not; it must be put off
- * until the walk is over.
+ * <p>Children may be added while a snapshot walk visits the pages in hash order. The two halves of a split page cover
+ * the same hash range as the original, so a walk that has passed the page has passed both halves. A merge could mix
+ * visited with unvisited children, and must be deferred until the walk ends.
  */
 final class ChildTable {
-    /** Where a walk over the pages ends: one more than the largest hash. */
+    /** The end position of a walk over the pages: one more than the largest hash. */
     static final long END = 1L << NameHash.BITS;
 
-    /** Pages that agree in so many bits hold names whose hashes collide; they grow instead. */
+    /** At this depth a page holds names with colliding hashes, so it is enlarged instead of split. */
     private static final int DEPTH_MAX = 22;
 
-    /** By the {@link #depth} leading bits of a hash. A page of fewer common bits is there several times, side by side. */
+    /**
+     * The pages, indexed by the {@link #depth} leading bits of a hash. A page of smaller depth occupies several
+     * adjacent entries.
+     */
     private ChildPage[] pages = {ChildPage.first()};
 
     private int depth;
@@ -36,7 +39,7 @@ final class ChildTable {
         return size;
     }
 
-    /** Slots in all pages: what the table costs. */
+    /** Returns the number of slots in all pages, a measure of the table's memory use. */
     int slotCount() {
         int slots = 0;
         for (long position = 0; position < END; position = after(position)) {
@@ -45,22 +48,22 @@ final class ChildTable {
         return slots;
     }
 
-    /** The page for a hash, or for a position of a walk. */
+    /** Returns the page for a hash or a walk position. */
     ChildPage page(long hash) {
         return pages[(int) (hash >>> (NameHash.BITS - depth))];
     }
 
     /**
-     * Where the page after the one at a position begins.
+     * Returns the position of the page that follows the one at the given position.
      *
-     * @param position 0, or what this method has returned; the table may have grown since
-     * @return {@link #END} when there is none
+     * @param position 0, or an earlier result of this method; the table may have grown since then
+     * @return the next position, or {@link #END} after the last page
      */
     long after(long position) {
         return position + (END >>> page(position).depth);
     }
 
-    /** Gives all children, in no particular order; they must not change meanwhile. */
+    /** Passes each child to a consumer, in no particular order. The table must not change during the call. */
     void forEach(Consumer<Znode> consumer) {
         for (long position = 0; position < END; position = after(position)) {
             ChildPage page = page(position);
@@ -73,13 +76,13 @@ final class ChildTable {
         }
     }
 
-    /** The child named by the characters {@code from} to {@code to} of a path, whose hash is given. */
+    /** Finds the child whose name is the characters {@code from} to {@code to} of a path, given the name's hash. */
     @Nullable
     Znode find(String path, int from, int to, int hash) {
         return page(hash).find(path, from, to, hash);
     }
 
-    /** Adds a child whose name, with that hash, is not there yet. */
+    /** Adds a child, given the hash of its name. No child with that name may exist. */
     void add(Znode child, int hash) {
         ChildPage page = page(hash);
         while (!page.hasRoom()) {
@@ -95,7 +98,7 @@ final class ChildTable {
         nameBytes += child.nameLength();
     }
 
-    /** Takes a child out that is there, whose name has that hash. */
+    /** Removes a child, given the hash of its name. The child must be present. */
     void remove(Znode child, int hash, boolean mayShrink) {
         ChildPage page = page(hash);
         page.remove(child, hash);
@@ -123,7 +126,7 @@ final class ChildTable {
         }
     }
 
-    /** Whether the page was merged with its other half. */
+    /** Tries to merge a page with its sibling and returns whether it did. */
     private boolean merge(int hash, ChildPage page) {
         int count = 1 << (depth - page.depth + 1);
         int first = firstOf(hash, page.depth - 1);
@@ -140,7 +143,7 @@ final class ChildTable {
         return true;
     }
 
-    /** The index of the first page whose hashes have as many bits in common with a hash. */
+    /** Returns the index of the first page whose hashes share the given number of leading bits with a hash. */
     private int firstOf(int hash, int bits) {
         return (int) ((long) hash >>> (NameHash.BITS - bits)) << (depth - bits);
     }
@@ -154,7 +157,10 @@ final class ChildTable {
         depth++;
     }
 
-    /** As long as no page needs the last bit. A long array is looked through only when a whole directory has become small. */
+    /**
+     * Halves the page array as long as no page needs the last bit. The array is scanned only when there are few
+     * children for its length.
+     */
     private void halvePages() {
         while (depth > 0 && size < pages.length * 8L && isEveryPageDouble()) {
             ChildPage[] halved = new ChildPage[pages.length / 2];

@@ -17,13 +17,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committed tree. Applying the same transactions in the same order gives the same tree and the same digest everywhere.
+ * The committed data tree. Applying the same transactions in the same order yields the same tree and the same digest on
+ * every server.
  *
- * <p>A transaction is never refused. When it cannot be done as it says, a history is being replayed on a tree that already holds
- * a part of it (a foreign snapshot may be fuzzy); then the facts about children only move forward, and at the end of the history
- * the tree is what it would have been.
+ * <p>A transaction is never rejected here. If it cannot be applied as written, the log is being replayed onto a tree
+ * that already contains some of its effects, as happens with a fuzzy snapshot from Apache ZooKeeper. In that case a
+ * parent's cversion and pzxid only move forward, and the tree is correct once the replay is complete.
  *
- * <p>Owned by one thread at a time.
+ * <p>Not thread-safe; only one thread at a time may use a tree.
  */
 public final class DataTree {
     private static final byte[] NO_BYTES = new byte[0];
@@ -34,7 +35,7 @@ public final class DataTree {
     private long lastZxid;
     private boolean loading;
 
-    /** A fresh tree: the root and the znodes of the server itself, all facts zero. */
+    /** Creates a tree with only the root and the built-in znodes, whose zxids and timestamps are zero. */
     public DataTree(TreeOptions options) {
         this.options = options;
         changes = new RecentChanges(options.changesBytesMax());
@@ -54,76 +55,78 @@ public final class DataTree {
         return znodes.add(parent, path, NO_BYTES, acl, stat, null);
     }
 
-    /** How the tree behaves. */
+    /** Returns the options of this tree. */
     public TreeOptions options() {
         return options;
     }
 
-    /** The znode at a path, {@code null} when there is none (as for a path that is not legal). */
+    /** Returns the znode at a path, or {@code null} if it does not exist or the path is invalid. */
     public @Nullable Znode find(String path) {
         return znodes.find(path, path.length());
     }
 
-    /** The zxid of the last transaction that was applied completely. */
+    /** Returns the zxid of the last completely applied transaction. */
     public long lastZxid() {
         return lastZxid;
     }
 
-    /** What the last transactions have changed. */
+    /** Returns the changes made by the most recent transactions. */
     public RecentChanges recentChanges() {
         return changes;
     }
 
-    /** The digest of the tree, version 2; 0 when digests are disabled. */
+    /** Returns the digest of the tree (digest version 2), or 0 if digests are disabled. */
     public long digest() {
         return znodes.digest();
     }
 
-    /** Number of znodes, the root and the server's own included: 4 in a fresh tree. */
+    /** Returns the number of znodes, including the root and the built-in znodes. A new tree has 4. */
     public int nodeCount() {
         return znodes.nodeCount();
     }
 
-    /** Number of znodes below a znode, itself not counted; -1 when it does not exist. Takes time in proportion to the answer. */
+    /**
+     * Returns the number of descendants of a znode, or -1 if it does not exist. Takes time proportional to the result.
+     */
     public int descendantCount(String path) {
         Znode node = find(path);
         return node == null ? -1 : znodes.countBelow(node);
     }
 
-    /** Characters of all paths plus bytes of all data. */
+    /** Returns the total number of characters in all paths plus the bytes of all data. */
     public long approximateDataBytes() {
         return znodes.dataBytes();
     }
 
-    /** Number of ephemeral znodes. */
+    /** Returns the number of ephemeral znodes. */
     public int ephemeralCount() {
         return znodes.owners.ephemeralCount();
     }
 
-    /** Number of distinct ACLs in use. */
+    /** Returns the number of distinct ACLs in use. */
     public int aclCount() {
         return znodes.aclCount();
     }
 
-    /** The paths of a session's ephemerals; a view, in the order they were created or loaded. */
+    /** Returns a view of the paths of a session's ephemeral znodes, in the order they were created or loaded. */
     public Collection<String> ephemerals(long sessionId) {
         return znodes.owners.ephemerals(sessionId);
     }
 
-    /** The paths of all ephemerals by the session that owns them; a view. */
+    /** Returns a view of the paths of all ephemeral znodes, by owning session. */
     public Map<Long, Set<String>> ephemeralsBySession() {
         return znodes.owners.ephemeralsBySession();
     }
 
     /**
-     * The paths of all containers; a view in no particular order. Walked by index from the end to the beginning it can be left and
-     * gone on with after other transactions: what was there all the time is met at least once.
+     * Returns a view of the paths of all container znodes, in no particular order. An iteration by descending index may
+     * be paused while transactions are applied; it visits every path that exists throughout at least once.
      */
     public List<String> containers() {
         return znodes.owners.containers();
     }
 
-    /** The paths of all TTL znodes; a view, to be walked like {@link #containers}. */
+    /** Returns a view of the paths of all TTL znodes, which can be iterated like {@link #containers}. */
     public List<String> ttlZnodes() {
         return znodes.owners.ttlZnodes();
     }
@@ -133,10 +136,10 @@ public final class DataTree {
     }
 
     /**
-     * Begins a walk through the tree as it is now.
+     * Starts an incremental snapshot of the tree's current state.
      *
-     * @param capture takes the znodes, during the steps of the walk and during {@link #apply}
-     * @throws IllegalStateException when another walk is under way, or the tree is being loaded
+     * @param capture receives the znodes, both during the steps of the walk and during {@link #apply}
+     * @throws IllegalStateException if another walk is in progress or the tree is being loaded
      */
     public SnapshotWalk startWalk(NodeCapture capture) {
         Check.state(!loading, "a tree that is being loaded cannot be walked");
@@ -144,9 +147,9 @@ public final class DataTree {
     }
 
     /**
-     * Empties the tree and begins to fill it from a snapshot.
+     * Clears the tree and starts loading it from a snapshot.
      *
-     * @throws IllegalStateException when a walk is under way: abort it first
+     * @throws IllegalStateException if a walk is in progress; abort it first
      */
     public TreeLoader startLoad() {
         Check.state(znodes.walk() == null, "abort the snapshot walk before loading the tree");
@@ -165,18 +168,18 @@ public final class DataTree {
     }
 
     /**
-     * Stores the text of the ensemble's configuration. That is no transaction: each member does so by its own clock, and the digest
-     * leaves it out.
+     * Stores the ensemble configuration in the config znode. This is not a transaction: each member does it with its
+     * own clock, and the znode is excluded from the digest.
      *
-     * @param text the text
-     * @param configVersion the zxid at which the configuration was made
-     * @param timeMillis now, milliseconds since 1970
+     * @param text the configuration text
+     * @param configVersion the zxid at which the configuration was created
+     * @param timeMillis the current time since the Unix epoch
      */
     public void storeConfig(byte[] text, long configVersion, long timeMillis, TreeListener listener) {
         Check.state(!loading, "the tree is being loaded");
         Znode config = find(ZnodePath.CONFIG);
         if (config == null) {
-            // Snapshots of servers that knew no reconfiguration lack it, though not its parent.
+            // Snapshots from servers that predate reconfiguration lack the config znode, but have its parent.
             Znode zookeeper = find(ZnodePath.ZOOKEEPER);
             if (zookeeper == null) {
                 throw new IllegalStateException("the tree has no " + ZnodePath.ZOOKEEPER);
@@ -188,19 +191,19 @@ public final class DataTree {
     }
 
     /**
-     * Applies one committed transaction.
+     * Applies a committed transaction.
      *
-     * @param listener hears of each change
-     * @return what a reply needs
+     * @param listener is notified of each change
+     * @return the result needed for the response
      */
     public Outcome apply(TxnHeader header, Txn txn, TreeListener listener) {
         return apply(header, txn, listener, new ProposedChanges());
     }
 
     /**
-     * Applies one committed transaction.
+     * Applies a committed transaction, reusing the work done when it was proposed.
      *
-     * @param proposed has what it will do, if it was proposed here
+     * @param proposed holds the transaction's predicted changes, if this server proposed it
      */
     Outcome apply(TxnHeader header, Txn txn, TreeListener listener, ProposedChanges proposed) {
         Check.state(!loading, "a tree that is being loaded takes no transaction");
@@ -261,7 +264,7 @@ public final class DataTree {
             return replayCreate(header, create, existing, parent, parentLength);
         }
         Check.state(slash + 1 < path.length(), "a transaction creates a znode without a name: " + path);
-        // The parent may hold the facts of a later creation already, when a history is replayed.
+        // During a replay, the parent may already have the cversion and pzxid of a later create.
         moveChildFactsForward(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
         Znode node = znodes.add(parent, path, create.data(), create.acl(), statAtBirth(header, create), predicted);
         Outcome outcome = Outcome.done(create, path, node.stat());
@@ -273,7 +276,7 @@ public final class DataTree {
         return outcome;
     }
 
-    /** The znode is there already: only what the parent and the ACL may have missed is made good. */
+    /** Replays the creation of an existing znode. Only its ACL and the parent's cversion and pzxid are updated. */
     private Outcome replayCreate(TxnHeader header, Txn.Create create, Znode existing, Znode parent, int parentLength) {
         String path = create.path();
         znodes.setAcl(existing, path, create.acl(), existing.aversion());
@@ -287,7 +290,7 @@ public final class DataTree {
         }
     }
 
-    /** Very old logs do not say what the parent's cversion becomes. */
+    /** Returns the parent's cversion after a create. Very old logs do not record it. */
     static int cversionAfter(Txn.Create create, PendingZnode parent) {
         return create.parentCversion() == -1 ? parent.cversion() + 1 : create.parentCversion();
     }
@@ -298,7 +301,9 @@ public final class DataTree {
         return new PersistedStat(zxid, zxid, time, time, 0, 0, 0, owner(header, create), zxid);
     }
 
-    /** The kind of znode follows from the transaction's type, never from the flags the client sent. */
+    /**
+     * Returns the ephemeral owner of a new znode. It is derived from the transaction, never from the client's flags.
+     */
     private static long owner(TxnHeader header, Txn.Create create) {
         return switch (create.type()) {
             case CREATE_CONTAINER -> EphemeralOwner.CONTAINER;
@@ -314,8 +319,8 @@ public final class DataTree {
         if (parent == null) {
             return ErrorCode.NO_NODE;
         }
-        // Also when the znode is gone already: a snapshot may have seen the parent before and the children after the
-        // deletion.
+        // Update pzxid even if the znode is gone: a fuzzy snapshot may hold the parent from before the deletion and its
+        // children from after it.
         znodes.setChildFacts(parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
         Znode node = znodes.child(parent, path, slash + 1, path.length());
         if (node == null) {
@@ -351,7 +356,7 @@ public final class DataTree {
         return Outcome.done(setAcl, setAcl.path(), node.stat());
     }
 
-    /** The listed znodes go, then what the session still owns: an old log lists none. */
+    /** Deletes the listed znodes, and then any that the session still owns, because old logs do not list them. */
     private Outcome closeSession(TxnHeader header, Txn.CloseSession close, TreeListener listener) {
         List<String> listed = close.paths();
         if (listed != null) {

@@ -3,8 +3,8 @@ package io.zookit.tree;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Names as the UTF-8 bytes znodes keep of them, taken straight out of a path without cutting a substring. A legal path has no
- * surrogates, so every character is coded alone.
+ * Converts between a range of a path and the UTF-8 name bytes that znodes store, without allocating a substring. A
+ * valid path contains no surrogates, so each character is encoded on its own.
  */
 final class NameBytes {
     static final int CHARACTER_BYTES_MAX = 3;
@@ -14,7 +14,7 @@ final class NameBytes {
 
     private NameBytes() {}
 
-    /** Bytes of the characters {@code from} to {@code to} of a path. */
+    /** Returns the encoded length of the characters {@code from} to {@code to} of a path. */
     static int length(String path, int from, int to) {
         int length = to - from;
         for (int i = from; i < to; i++) {
@@ -26,7 +26,7 @@ final class NameBytes {
         return length;
     }
 
-    /** Writes the characters {@code from} to {@code to} of a path and returns where the next byte goes. */
+    /** Encodes the characters {@code from} to {@code to} of a path and returns the offset after the last byte. */
     static int write(String path, int from, int to, byte[] target, int offset) {
         int next = offset;
         for (int i = from; i < to; i++) {
@@ -45,14 +45,20 @@ final class NameBytes {
         return next;
     }
 
-    /** Whether {@code length} bytes at {@code offset} are the characters {@code from} to {@code to} of a path. */
+    /**
+     * Returns whether {@code length} bytes at {@code offset} encode the characters {@code from} to {@code to} of a
+     * path.
+     */
     static boolean equal(byte[] bytes, int offset, int length, String path, int from, int to) {
         return length == to - from
                 ? equalAscii(bytes, offset, path, from, to)
                 : equalCoded(bytes, offset, length, path, from, to);
     }
 
-    /** With a byte for each character both are ASCII, or they differ: other characters take more, and their bytes are negative. */
+    /**
+     * Compares a name and a range of equal length. They can match only if both are ASCII: any other character takes
+     * several bytes, all of which are negative.
+     */
     private static boolean equalAscii(byte[] bytes, int offset, String path, int from, int to) {
         for (int i = from; i < to; i++) {
             if (bytes[offset + i - from] != path.charAt(i)) {
@@ -95,7 +101,7 @@ final class NameBytes {
         return next == end;
     }
 
-    /** The name that {@code length} bytes at {@code offset} spell. */
+    /** Decodes the name in {@code length} bytes at {@code offset}. */
     static String text(byte[] bytes, int offset, int length) {
         return new String(bytes, offset, length, StandardCharsets.UTF_8);
     }

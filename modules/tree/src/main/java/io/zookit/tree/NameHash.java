@@ -1,11 +1,11 @@
 package io.zookit.tree;
 
 /**
- * The hash of a child's name. Salted, because names come from clients: a client that does not know the salt cannot choose names that fall
- * into one bucket.
+ * The hash function for child names. It is salted because clients choose the names; without the salt, a client cannot
+ * construct names that collide.
  */
 final class NameHash {
-    /** Bits of a hash. */
+    /** The number of bits in a hash. */
     static final int BITS = 31;
 
     private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
@@ -17,7 +17,7 @@ final class NameHash {
         start = (salt ^ MULTIPLIER) * MULTIPLIER;
     }
 
-    /** The hash, 0 to 2^31 - 1, of the characters {@code from} to {@code to} of a path. */
+    /** Returns the hash, from 0 to 2^31 - 1, of the characters {@code from} to {@code to} of a path. */
     int of(String path, int from, int to) {
         long hash = start + (to - from);
         int next = from;

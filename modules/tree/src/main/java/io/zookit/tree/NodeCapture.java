@@ -4,18 +4,18 @@ import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import java.util.List;
 
-/** Takes the znodes of a {@link SnapshotWalk}, on the thread that owns the tree. Must not change the tree. */
+/** Receives the znodes of a {@link SnapshotWalk}. Called on the thread that owns the tree; must not modify the tree. */
 @FunctionalInterface
 public interface NodeCapture {
     /**
-     * A znode as it was when the walk began; its parent came before.
+     * Receives a znode in the state it had when the walk started. A parent is always passed before its children.
      *
-     * @param path complete path, {@code /} for the root
-     * @param content holds the data; never changed afterwards, so it may be kept and read by any thread
-     * @param dataOffset where the data begins in {@code content}
-     * @param dataLength bytes of data, -1 when there is none
-     * @param acl the list; equal lists are the same object
-     * @param stat the stored facts
+     * @param path the full path; {@code /} for the root
+     * @param content the array that holds the data; never modified afterward, so any thread may keep and read it
+     * @param dataOffset the offset of the data in {@code content}
+     * @param dataLength the length of the data, or -1 if the data is null
+     * @param acl the ACL; equal ACLs are the same object
+     * @param stat the persisted stat
      */
     void node(String path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat);
 }

@@ -4,14 +4,16 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * The digest, version 2: the sum over all znodes, modulo 2^64, of the CRC-32 of path, data and stat. All members of an ensemble
- * compute the same number, so the bytes and their order are given. The root counts with an empty path, and what lies below
- * {@code /zookeeper} not at all, because members may differ there.
+ * Computes a znode's contribution to the tree digest. The digest (version 2) is the sum over all znodes, modulo 2^64,
+ * of the CRC-32 of path, data and stat. All members of an ensemble must compute the same value, so the bytes and their
+ * order are fixed. The root is hashed with an empty path. Znodes below {@code /zookeeper} are excluded because they may
+ * differ between members.
  *
- * <p>Of each znode its CRC is kept. When a few facts change, such as a parent sees with every child, the new one follows from the old one and
- * from what has changed, however long path and data are: the CRCs of two texts of one length differ by what only their difference decides.
+ * <p>Each znode stores its CRC. When only stat fields change, as they do on a parent for each child created or deleted,
+ * the new CRC is derived from the old one in constant time. This works because the XOR of the CRCs of two inputs of
+ * equal length depends only on the XOR of the inputs.
  *
- * <p>An instance has buffers of its own and belongs to one thread.
+ * <p>Not thread-safe, because an instance reuses its buffers.
  */
 final class NodeDigest {
     private static final int STAT_BYTES = 60;
@@ -19,28 +21,28 @@ final class NodeDigest {
     private static final int CVERSION = 44;
     private static final int AVERSION = 48;
 
-    /** Up to here it is quicker to copy data than to take the CRC of one more piece. */
+    /** Up to this size, copying the data is faster than making separate CRC updates. */
     private static final int COPIED_DATA_BYTES_MAX = 512;
 
     private static final String EXCLUDED_PREFIX = "/zookeeper/";
 
     private final CRC32 crc = new CRC32();
 
-    /** A stat of zeros but for the facts that {@link #afterFacts} knows. */
+    /** A serialized stat that is all zeros except for the fields that {@link #afterFacts} sets. */
     private final ByteBuffer difference = ByteBuffer.allocate(STAT_BYTES);
 
     private final int withoutDifference = crcOfDifference();
     private ByteBuffer text = ByteBuffer.allocate(2 * COPIED_DATA_BYTES_MAX);
 
-    /** Whether the znode at a path counts. */
+    /** Returns whether the znode at a path is included in the digest. */
     static boolean counts(String path) {
         return !path.startsWith(EXCLUDED_PREFIX);
     }
 
     /**
-     * The CRC of a znode.
+     * Returns the CRC of a znode.
      *
-     * @param path its complete path, {@code /} for the root
+     * @param path the full path; {@code /} for the root
      */
     int of(String path, PendingZnode node) {
         int end = path.length() == 1 ? 0 : pathInto(path);
@@ -65,7 +67,10 @@ final class NodeDigest {
         return (int) crc.getValue();
     }
 
-    /** Puts a path at the beginning of {@link #text}, and leaves room for the rest. */
+    /**
+     * Writes a path to the start of {@link #text}, ensures capacity for the data and stat, and returns the path's
+     * length in bytes.
+     */
     private int pathInto(String path) {
         int bytesMax = path.length() * NameBytes.CHARACTER_BYTES_MAX + COPIED_DATA_BYTES_MAX + STAT_BYTES;
         if (text.capacity() < bytesMax) {
@@ -75,10 +80,10 @@ final class NodeDigest {
     }
 
     /**
-     * The CRC of a znode after a change of facts that do not come from its own data.
+     * Returns the CRC of a znode after a change of its pzxid, cversion or aversion.
      *
-     * @param before its CRC until now
-     * @param pzxidBits those that differ, like the others
+     * @param before the CRC before the change
+     * @param pzxidBits the XOR of the old and new pzxid; the other two fields are passed in the same way
      */
     int afterFacts(int before, long pzxidBits, int cversionBits, int aversionBits) {
         difference.putLong(PZXID, pzxidBits).putInt(CVERSION, cversionBits).putInt(AVERSION, aversionBits);

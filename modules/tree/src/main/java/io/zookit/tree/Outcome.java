@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction did: all that a reply needs.
+ * The result of applying a transaction, with everything needed for the response.
  *
- * @param type the type of the transaction; ERROR for one that was rejected, and for every part of a rejected multi
- * @param error OK, the code of the rejection, or (only when a newer tree is replayed) why nothing could be done. Of a multi always
- *     OK, because its reply succeeds and holds the errors of the parts.
- * @param path the znode, {@code null} when the transaction is about none
- * @param stat the znode's facts right after this change, {@code null} after a deletion, a check or an error
- * @param parts of a multi, one per part in order; otherwise empty
+ * @param type the transaction type; ERROR for a rejected transaction and for every part of a rejected multi
+ * @param error OK, the error code of the rejection, or, only during a replay onto a newer tree, the reason why the
+ *     transaction had no effect. Always OK for a multi, whose response succeeds and carries the errors of its parts.
+ * @param path the affected znode, or {@code null} if there is none
+ * @param stat the znode's stat immediately after the change; {@code null} after a delete, a check or an error
+ * @param parts for a multi, the outcome of each part in order; otherwise empty
  */
 public record Outcome(
         OpCode type,
@@ -25,7 +25,7 @@ public record Outcome(
         @Nullable Stat stat,
         List<Outcome> parts) {
 
-    /** Whether it, or a part of it, was rejected with a code. */
+    /** Returns whether the transaction or one of its parts failed with the given code. */
     public boolean failedWith(ErrorCode code) {
         if (error == code) {
             return true;
@@ -59,8 +59,9 @@ public record Outcome(
     }
 
     /**
-     * A multi that was rejected: nothing of it happened. The parts before the failing one were in order (OK), the failing one has
-     * its code, and what comes later was not looked at (client protocol: RUNTIME_INCONSISTENCY).
+     * Returns the outcome of a rejected multi, no part of which was applied. As the client protocol specifies, the
+     * parts before the failed one report OK, the failed part reports its error, and later parts report
+     * RUNTIME_INCONSISTENCY.
      */
     static Outcome rejected(Txn.Multi multi) {
         List<Outcome> parts = new ArrayList<>(multi.parts().size());
@@ -76,7 +77,7 @@ public record Outcome(
         return new Outcome(OpCode.MULTI, ErrorCode.OK, null, null, List.copyOf(parts));
     }
 
-    /** The code of a number in a log. Numbers of old and foreign logs that mean nothing to us read as SYSTEM_ERROR. */
+    /** Converts a logged error number. Unknown numbers, from old or Apache ZooKeeper logs, map to SYSTEM_ERROR. */
     private static ErrorCode errorOf(int code) {
         for (ErrorCode error : ErrorCode.values()) {
             if (error.code() == code) {

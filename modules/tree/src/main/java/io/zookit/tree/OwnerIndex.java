@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the znodes that go by themselves: ephemerals by their session, in the order they came; containers; TTL znodes. */
+/**
+ * Indexes the znodes that the server deletes automatically: ephemeral znodes by session and in creation order,
+ * container znodes, and TTL znodes.
+ */
 final class OwnerIndex {
     private final boolean extendedTypes;
     private final Map<Long, Set<String>> ephemerals = new LinkedHashMap<>();
@@ -20,14 +23,14 @@ final class OwnerIndex {
         this.extendedTypes = extendedTypes;
     }
 
-    /** Whether a raw owner is a session. */
+    /** Returns whether a raw ephemeral owner value is a session ID. */
     boolean isSession(long owner) {
         return extendedTypes
                 ? EphemeralOwner.isSession(owner)
                 : owner != EphemeralOwner.PERSISTENT && owner != EphemeralOwner.CONTAINER;
     }
 
-    /** A znode came. */
+    /** Indexes a new znode, unless it is persistent. */
     void add(String path, long owner) {
         if (owner == EphemeralOwner.PERSISTENT) {
             return;
@@ -40,7 +43,7 @@ final class OwnerIndex {
         }
     }
 
-    /** A znode that came goes. */
+    /** Removes a deleted znode from the index. */
     void remove(String path, long owner) {
         if (owner == EphemeralOwner.PERSISTENT) {
             return;

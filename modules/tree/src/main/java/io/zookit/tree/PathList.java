@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Paths that can be gone through in steps while some come and others go. A path that goes leaves its place to the last one; so
- * a walk from the end to the beginning meets each path that stays at least once, however long it takes.
+ * A list of paths that can be iterated incrementally while paths are added and removed. A removal moves the last path
+ * into the freed position, so an iteration by descending index visits every remaining path at least once, however long
+ * it takes.
  */
 final class PathList {
     private final List<String> paths = new ArrayList<>();
     private final Map<String, Integer> places = new HashMap<>();
     private final List<String> view = Collections.unmodifiableList(paths);
 
-    /** The paths; a view. */
+    /** Returns an unmodifiable view of the paths. */
     List<String> view() {
         return view;
     }

@@ -18,13 +18,14 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree as it will be once every transaction proposed so far has been applied: what a leader checks the next request against.
+ * The tree as it will be after all outstanding proposals have been applied. The leader validates each write request
+ * against it.
  *
- * <p>Only the difference to the committed tree is held. Each transaction is added when it is proposed and forgotten when the tree
- * has applied it, so with nothing in flight this is the tree. What it predicts is exactly what applying brings about, digest
- * included.
+ * <p>Only the differences from the committed tree are stored. A transaction is added when it is proposed and dropped
+ * once the tree has applied it, so without outstanding proposals this view equals the committed tree. Its predictions,
+ * including the digest, match the result of applying the transactions exactly.
  *
- * <p>Owned by the thread that owns the tree.
+ * <p>Not thread-safe; used only by the thread that owns the tree.
  */
 public final class PendingTree {
     private static final byte[] NO_BYTES = new byte[0];
@@ -32,37 +33,40 @@ public final class PendingTree {
     private final DataTree tree;
 
     /**
-     * The last answer, for a caller that asks again with the very same object: preparing a change looks where adding it looks too.
-     * Forgotten with every change.
+     * Caches the last lookup, keyed by the identity of the path string, because validating a write and adding it look
+     * up the same path. Cleared on every change.
      */
     private @Nullable String lastPath;
 
     private @Nullable PendingZnode lastFound;
 
-    /** The path of the last parent that was asked for, so that it is cut out once for both looks, and for its next children. */
+    /**
+     * The path of the last parent looked up, kept so that validating a write, adding it and later writes to its
+     * siblings share one substring.
+     */
     private String parentPath = ZnodePath.ROOT;
 
-    /** The znode there, as long as {@link #isParentKnown}. */
+    /** The znode at that path; valid only while {@link #isParentKnown} is set. */
     private @Nullable PendingZnode parent;
 
     private boolean isParentKnown;
 
-    /** Where it differs: the latest prediction for each path. */
+    /** The latest prediction for each path that differs from the committed tree. */
     private final Map<String, ChangedZnode> changed = new HashMap<>();
 
-    /** All changes that are not forgotten, oldest first. */
+    /** All outstanding changes, oldest first. */
     private final ProposedChanges changes = new ProposedChanges();
 
-    /** The ephemerals among the creations in {@link #changes}, by session, oldest first. */
+    /** The ephemeral znodes created in {@link #changes}, by session, oldest first. */
     private final Map<Long, Deque<String>> createdEphemerals = new HashMap<>();
 
-    /** How many deletions of ephemerals there are in {@link #changes}, by session. */
+    /** The number of ephemeral znodes deleted in {@link #changes}, by session. */
     private final Map<Long, Integer> deletedEphemerals = new HashMap<>();
 
-    /** What the creations, deletions and data in {@link #changes} add to quotas, by the path that has the quota. */
+    /** The quota usage added by the creates, deletes and data changes in {@link #changes}, by the quota's path. */
     private final Map<String, QuotaChange> quotaChanges = new HashMap<>();
 
-    /** A transaction whose parts are in {@link #changes} from {@link #triedMark} on, and that may still be given up. */
+    /** A multi whose parts were added tentatively to {@link #changes}, starting at {@link #triedMark}. */
     private Txn.@Nullable Multi tried;
 
     private int triedMark;
@@ -74,7 +78,7 @@ public final class PendingTree {
     private long requiredEpoch;
 
     /**
-     * A view with nothing pending.
+     * Creates a view with no outstanding changes.
      *
      * @param tree the committed tree
      */
@@ -82,7 +86,7 @@ public final class PendingTree {
         this.tree = tree;
     }
 
-    /** The znode that will be at a path, {@code null} when there will be none. */
+    /** Returns the predicted znode at a path, or {@code null} if it will not exist. */
     public @Nullable PendingZnode find(String path) {
         giveUpTried();
         if (path != lastPath) {
@@ -93,10 +97,10 @@ public final class PendingTree {
     }
 
     /**
-     * The znode that will be the parent of a path.
+     * Returns the predicted parent of a path.
      *
-     * @param path begins with {@code /}; it need not be legal otherwise
-     * @return {@code null} when there will be none
+     * @param path must start with {@code /}, but need not be valid otherwise
+     * @return the parent, or {@code null} if it will not exist
      */
     public @Nullable PendingZnode findParent(String path) {
         giveUpTried();
@@ -132,11 +136,12 @@ public final class PendingTree {
     }
 
     /**
-     * The number of the next sequential znode below a parent: its counter, which says nothing more once it has come to its end.
+     * Returns the suffix for the next sequential child of a parent. This is the parent's cversion until that reaches
+     * its maximum; after that, {@code SequenceOverflow} chooses the number.
      *
-     * @param parentPath the parent
-     * @param parentNode what {@link #findParent} has found there
-     * @param isTaken whether there will be a znode with the wanted name and a number
+     * @param parentPath the path of the parent
+     * @param parentNode the parent, as returned by {@link #findParent}
+     * @param isTaken tests whether a znode with the requested name and a given suffix will exist
      */
     public int nextSequence(String parentPath, PendingZnode parentNode, IntPredicate isTaken) {
         int counter = parentNode.cversion();
@@ -153,15 +158,15 @@ public final class PendingTree {
         return requiredEpoch;
     }
 
-    /** The digest the tree will have; 0 when digests are disabled. */
+    /** Returns the predicted digest of the tree, or 0 if digests are disabled. */
     public long digest() {
         giveUpTried();
         return changes.size() == 0 ? tree.digest() : digest;
     }
 
     /**
-     * The paths of the ephemerals a session will own: the committed ones that stay, then the new ones, each in the order of their
-     * creation. A new list.
+     * Returns a new list of the ephemeral znodes that a session will own: first the committed ones that remain, then
+     * the proposed ones, each group in creation order.
      */
     public List<String> ephemerals(long sessionId) {
         giveUpTried();
@@ -178,7 +183,7 @@ public final class PendingTree {
         return new ArrayList<>(paths);
     }
 
-    /** The number of {@link #ephemerals}, without a list of them. */
+    /** Returns the size of {@link #ephemerals} without building the list. */
     public int ephemeralCount(long sessionId) {
         giveUpTried();
         Deque<String> created = createdEphemerals.get(sessionId);
@@ -187,7 +192,7 @@ public final class PendingTree {
                 - deletedEphemerals.getOrDefault(sessionId, 0);
     }
 
-    /** The quota a znode counts for, or would if it existed; {@code null} when there is none. */
+    /** Returns the quota that covers a path, whether or not the znode exists, or {@code null} if there is none. */
     public @Nullable QuotaUse quota(String path) {
         giveUpTried();
         Quotas quotas = tree.znodes().quotas;
@@ -216,10 +221,10 @@ public final class PendingTree {
     }
 
     /**
-     * All parts of a transaction were added one by one, to see whether each can be done after those before it. If the transaction itself is
-     * added next, they stay. Anything else first undoes them.
+     * Records that the parts of a multi were added one by one, to validate each against the preceding ones. They are
+     * kept if the next operation adds the multi itself; any other operation first rolls them back.
      *
-     * @param mark from before the first part
+     * @param mark the mark taken before the first part was added
      */
     public void tried(int mark, Txn.Multi whole) {
         tried = whole;
@@ -233,16 +238,16 @@ public final class PendingTree {
         }
     }
 
-    /** Where {@link #rollback} can go back to. */
+    /** Returns a mark of the current state, for use with {@link #rollback}. */
     public int mark() {
         giveUpTried();
         return forgottenChanges + changes.size();
     }
 
     /**
-     * Undoes everything added since a mark, exactly.
+     * Undoes all changes added since a mark.
      *
-     * @param mark from {@link #mark}
+     * @param mark a value returned by {@link #mark}
      */
     public void rollback(int mark) {
         giveUpTried();
@@ -266,9 +271,9 @@ public final class PendingTree {
     }
 
     /**
-     * Forgets what the tree now holds.
+     * Drops the changes that the committed tree now contains.
      *
-     * @param zxid the last transaction the tree has applied
+     * @param zxid the last transaction that the tree has applied
      */
     public void applied(long zxid) {
         giveUpTried();
@@ -288,7 +293,10 @@ public final class PendingTree {
         }
     }
 
-    /** Forgets everything: what was proposed will not be applied, or the tree is another. Marks lose their meaning. */
+    /**
+     * Drops all outstanding changes and invalidates all marks. Call when the proposals will not be applied or the tree
+     * has been replaced.
+     */
     public void clear() {
         tried = null;
         forgetLast();
@@ -304,10 +312,10 @@ public final class PendingTree {
     }
 
     /**
-     * Adds a transaction that is about to be proposed. The parts of a multi may be added one by one, with its header, instead of
-     * the multi as a whole.
+     * Adds a transaction that is about to be proposed. Instead of a whole multi, its parts may be added one by one with
+     * the multi's header.
      *
-     * @throws IllegalStateException when it deletes a znode that will have children
+     * @throws IllegalStateException if the transaction deletes a znode that will have children
      */
     public void add(TxnHeader header, Txn txn) {
         if (txn == tried) {
@@ -333,10 +341,11 @@ public final class PendingTree {
     }
 
     /**
-     * Has the tree apply a transaction that was added here, or that another server has proposed. What was predicted is not worked out again.
+     * Applies a transaction to the committed tree. It was either added here, in which case its predictions are reused,
+     * or proposed by another server.
      *
-     * @param listener hears of each change
-     * @return what a reply needs
+     * @param listener is notified of each change
+     * @return the result needed for the response
      */
     public Outcome apply(TxnHeader header, Txn txn, TreeListener listener) {
         return tree.apply(header, txn, listener, changes);
@@ -453,7 +462,7 @@ public final class PendingTree {
         put(path, before, now);
     }
 
-    /** Records one change, from what will be there before to what will be there after. */
+    /** Records a change from one predicted state of a znode to the next. */
     private void put(String path, @Nullable PendingZnode before, ChangedZnode now) {
         forgetLast();
         long formerDigest = digest();

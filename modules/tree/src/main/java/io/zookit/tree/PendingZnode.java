@@ -5,56 +5,63 @@ import io.zookit.model.PersistedStat;
 import java.util.List;
 
 /**
- * A znode as it will be once everything proposed has been applied. Where nothing is proposed that is the committed {@link Znode}
- * itself, so looking costs nothing. Valid until the next change of the tree or of the {@link PendingTree}.
+ * A znode as it will be after all outstanding proposals have been applied. If no proposal affects it, this is the
+ * committed {@link Znode} itself, so a lookup allocates nothing. Valid until the next change to the tree or the
+ * {@link PendingTree}.
  */
 public sealed interface PendingZnode permits Znode, ChangedZnode {
-    /** The zxid of its creation. */
+    /** Returns the zxid of the znode's creation. */
     long czxid();
 
-    /** The zxid of the last change of its data. */
+    /** Returns the zxid of the last data change. */
     long mzxid();
 
-    /** The zxid of the last creation or deletion of a child. */
+    /** Returns the zxid of the last creation or deletion of a child. */
     long pzxid();
 
-    /** Time of its creation, milliseconds since 1970. */
+    /** Returns the creation time in milliseconds since the Unix epoch. */
     long ctime();
 
-    /** Time of the last change of its data, milliseconds since 1970. */
+    /** Returns the time of the last data change in milliseconds since the Unix epoch. */
     long mtime();
 
-    /** Number of data changes, modulo 2^32. */
+    /** Returns the number of data changes, modulo 2^32. */
     int version();
 
-    /** The stored counter of child creations; also the next sequential suffix. Clients see another number, see {@link Znode#stat}. */
+    /**
+     * Returns the stored count of child creations, which is also the next sequential suffix. Clients see a different
+     * cversion; see {@link Znode#stat}.
+     */
     int cversion();
 
-    /** Number of ACL changes, modulo 2^32. */
+    /** Returns the number of ACL changes, modulo 2^32. */
     int aversion();
 
-    /** The raw owner (see {@link io.zookit.model.EphemeralOwner}). */
+    /** Returns the raw ephemeral owner value (see {@link io.zookit.model.EphemeralOwner}). */
     long ephemeralOwner();
 
-    /** Whether a session owns it, so that it may have no children and goes with the session. Respects {@link TreeOptions#extendedTypes}. */
+    /**
+     * Returns whether a session owns the znode, which then cannot have children and is deleted with the session. The
+     * result depends on {@link TreeOptions#extendedTypes}.
+     */
     boolean isEphemeral();
 
-    /** Number of children. */
+    /** Returns the number of children. */
     int childCount();
 
-    /** The access list; equal lists are mostly the same object. */
+    /** Returns the ACL. Equal ACLs are usually the same object. */
     List<Acl> acl();
 
-    /** The array that holds the data, until the next transaction is applied. */
+    /** Returns the array that holds the data. Its contents are valid until the next transaction is applied. */
     byte[] content();
 
-    /** Where the data begins in {@link #content}. */
+    /** Returns the offset of the data in {@link #content}. */
     int dataOffset();
 
-    /** Bytes of data, -1 when there is none (which clients can tell from empty). */
+    /** Returns the length of the data, or -1 for null data, which clients can distinguish from empty data. */
     int dataLength();
 
-    /** The facts as they are stored. */
+    /** Returns the stat in its persisted form. */
     default PersistedStat persistedStat() {
         return new PersistedStat(
                 czxid(), mzxid(), ctime(), mtime(), version(), cversion(), aversion(), ephemeralOwner(), pzxid());

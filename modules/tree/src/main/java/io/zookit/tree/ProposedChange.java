@@ -2,22 +2,22 @@ package io.zookit.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** One change of one znode that a proposed transaction will bring about. */
+/** A change that a proposed transaction will make to one znode. */
 final class ProposedChange {
     final String path;
 
-    /** The prediction it replaced, {@code null} when the committed tree was right until then. */
+    /** The prediction that this change replaced; {@code null} if there was none. */
     final @Nullable ChangedZnode former;
 
     final ChangedZnode now;
 
-    /** The tree's digest before it. */
+    /** The tree digest before this change. */
     final long formerDigest;
 
-    /** What it adds to a quota, {@code null} for nothing. */
+    /** The change in quota usage; {@code null} if there is none. */
     final @Nullable QuotaChange quota;
 
-    /** The one before it and the one after it, in {@link ProposedChanges}. */
+    /** The links to the previous and the next change in {@link ProposedChanges}. */
     @Nullable
     ProposedChange previous;
 

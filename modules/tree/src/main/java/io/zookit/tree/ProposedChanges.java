@@ -3,13 +3,13 @@ package io.zookit.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that proposed transactions will bring about, oldest first. The tree applies them in this order, so the one that proposed them need
- * not find a znode, or take its digest, a second time.
+ * A linked list of the changes that proposed transactions will make, oldest first. The tree applies them in the same
+ * order, so the proposing server need not look up a znode or compute its digest a second time.
  */
 final class ProposedChanges {
     private @Nullable ProposedChange oldest;
     private @Nullable ProposedChange newest;
-    /** The first one that the tree has not met yet; {@code null} when it has met all. */
+    /** The first change that the tree has not reached yet; {@code null} if it has reached all of them. */
     private @Nullable ProposedChange ahead;
 
     private int size;
@@ -72,7 +72,7 @@ final class ProposedChanges {
         if (ahead == first) {
             ahead = oldest;
         }
-        // Otherwise one that the collector has found old would keep all that came after it.
+        // Unlink the node. Once promoted to the old generation, it would otherwise keep all its successors alive.
         first.next = null;
         size--;
     }
@@ -85,10 +85,10 @@ final class ProposedChanges {
     }
 
     /**
-     * What a part of the transaction that is being applied will do to a znode. Parts are asked for in their order.
+     * Returns the predicted change for one part of the transaction being applied. Parts must be looked up in order.
      *
-     * @param path the very object the transaction has
-     * @return {@code null} when the transaction was not proposed here
+     * @param path the transaction's own string instance; it is compared by identity
+     * @return the change, or {@code null} if this server did not propose the transaction
      */
     @Nullable
     ProposedChange meet(long zxid, String path) {

@@ -2,7 +2,7 @@ package io.zookit.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** Znodes and bytes that are added to a quota. */
+/** A change in a quota's usage, in znodes and bytes. */
 record QuotaChange(String path, long count, long bytes) {
     static final QuotaChange NONE = new QuotaChange("", 0, 0);
 
@@ -10,7 +10,7 @@ record QuotaChange(String path, long count, long bytes) {
         return new QuotaChange(path, count + other.count, bytes + other.bytes);
     }
 
-    /** What is left; {@code null}, which removes it from a map, when that is nothing. */
+    /** Returns the difference, or {@code null} if it is zero, which removes the entry from a map. */
     @Nullable
     QuotaChange minus(QuotaChange other) {
         QuotaChange left = new QuotaChange(other.path, count - other.count, bytes - other.bytes);

@@ -7,19 +7,19 @@ import java.util.StringTokenizer;
 import java.util.TreeMap;
 
 /**
- * The numbers in one of the two znodes of a quota: what is allowed, or what is used. As text {@code count=4,bytes=5}, followed by
- * {@code =;byteHardLimit=9;countHardLimit=9} and whatever else there is; every number that is missing is -1.
+ * The values in one of a quota's two znodes: either the limits or the usage. The text form is {@code count=4,bytes=5},
+ * optionally followed by further values, such as {@code =;byteHardLimit=9;countHardLimit=9}. A missing value is -1.
  *
- * @param count znodes
- * @param bytes bytes of data
- * @param others further numbers by name
+ * @param count the number of znodes
+ * @param bytes the number of data bytes
+ * @param others further values by name
  */
 public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> others) {
-    /** The znode with what is allowed, below that of the quota. */
+    /** The name of the child of a quota's znode that holds the limits. */
     public static final String LIMITS = "zookeeper_limits";
-    /** The znode with what is used, beside it. */
+    /** The name of the child of a quota's znode that holds the usage. */
     public static final String USED = "zookeeper_stats";
-    /** Nothing said. */
+    /** The value of a number that is not set. */
     public static final long NONE = -1;
 
     /** The four numbers that ZooKeeper defines take at most 130 bytes. */
@@ -35,14 +35,15 @@ public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> other
         others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
     }
 
-    /** So many znodes and bytes, and nothing else. */
+    /** Returns an instance with only a znode count and a byte count. */
     public static QuotaNumbers of(long count, long bytes) {
         return new QuotaNumbers(count, bytes, Collections.emptySortedMap());
     }
 
     /**
-     * Parses the data of a znode. Any client with the permission can write there, and it is parsed for every write below the quota. So a malformed
-     * number counts as missing, and parts that end after {@link #TEXT_BYTES_MAX} are ignored.
+     * Parses the data of a quota znode. Any client with permission can write that data, and it is parsed for every
+     * write below the quota. A malformed number is therefore treated as missing, and parts that end after
+     * {@link #TEXT_BYTES_MAX} are ignored.
      */
     static QuotaNumbers of(PendingZnode node) {
         if (node.dataLength() <= 0) {
@@ -55,9 +56,9 @@ public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> other
     }
 
     /**
-     * The numbers of a text.
+     * Parses the text form.
      *
-     * @param text parts {@code name=number}, separated by commas or semicolons
+     * @param text {@code name=number} pairs, separated by commas or semicolons
      */
     public static QuotaNumbers parse(String text) {
         SortedMap<String, Long> numbers = new TreeMap<>();
@@ -84,17 +85,17 @@ public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> other
         }
     }
 
-    /** Znodes above which a write fails; -1 for none. */
+    /** Returns the znode count above which writes fail, or -1 if there is no such limit. */
     public long countHardLimit() {
         return others.getOrDefault(COUNT_HARD_LIMIT, NONE);
     }
 
-    /** Bytes above which a write fails; -1 for none. */
+    /** Returns the byte count above which writes fail, or -1 if there is no such limit. */
     public long byteHardLimit() {
         return others.getOrDefault(BYTE_HARD_LIMIT, NONE);
     }
 
-    /** Other limits, and whatever else there is. */
+    /** Returns a copy with new soft and hard limits, keeping all other values. */
     public QuotaNumbers withLimits(long otherCount, long otherBytes, long otherCountHard, long otherBytesHard) {
         SortedMap<String, Long> changed = new TreeMap<>(others);
         changed.put(COUNT_HARD_LIMIT, otherCountHard);
@@ -106,7 +107,7 @@ public record QuotaNumbers(long count, long bytes, SortedMap<String, Long> other
         return new QuotaNumbers(count + countAdded, bytes + bytesAdded, others);
     }
 
-    /** The text, as it is stored: an equals sign ends the part that the oldest readers understand. */
+    /** Returns the stored text form. An equals sign terminates the part that the oldest parsers understand. */
     public String text() {
         StringBuilder text = new StringBuilder()
                 .append(COUNT)

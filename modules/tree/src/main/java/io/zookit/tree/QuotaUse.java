@@ -1,11 +1,11 @@
 package io.zookit.tree;
 
 /**
- * A quota and how much of it will be used once everything proposed has been applied.
+ * A quota with its predicted usage after all outstanding proposals have been applied.
  *
- * @param path the znode that has the quota; it counts itself and everything below it
- * @param limits what is allowed
- * @param count znodes in use
- * @param bytes bytes of data in use
+ * @param path the znode that has the quota; the usage includes this znode and all its descendants
+ * @param limits the limits
+ * @param count the number of znodes in use
+ * @param bytes the number of data bytes in use
  */
 public record QuotaUse(String path, QuotaNumbers limits, long count, long bytes) {}

@@ -9,10 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the quota that a znode counts for, and keeps what is used of it in the znode {@code zookeeper_stats} beside the limits.
- * That text is no transaction: every server writes it as a consequence of others, without a change of version or time, and the
- * digest leaves it out. A quota exists while its znode {@code zookeeper_limits} does; the deepest one above a znode is the one it
- * counts for.
+ * Finds the quota that covers a znode, and maintains each quota's usage in its {@code zookeeper_stats} znode.
+ *
+ * <p>A usage update is not a transaction. Every server makes it as a side effect of other transactions, without
+ * changing the version or timestamps, and the digest excludes it. A quota exists as long as its
+ * {@code zookeeper_limits} znode does. A znode counts toward the deepest quota on its path.
  */
 final class Quotas {
     private static final String PREFIX = ZnodePath.QUOTA + "/";
@@ -26,19 +27,19 @@ final class Quotas {
         this.znodes = znodes;
     }
 
-    /** A quota: whose it is and where its two znodes are. */
+    /** The path that a quota applies to, and the paths of its limits and stats znodes. */
     record Quota(String path, String limitsPath, String statsPath) {
         static Quota of(String path) {
             return new Quota(path, ZnodePath.QUOTA + path + LIMITS, ZnodePath.QUOTA + path + STATS);
         }
     }
 
-    /** Whether there is none: the question before all others. */
+    /** Returns whether there are no quotas. Callers check this first, as a fast path. */
     boolean isEmpty() {
         return byPath.isEmpty();
     }
 
-    /** The quota that the znode at a path counts for. */
+    /** Returns the quota that covers a path, or {@code null} if there is none. */
     @Nullable
     Quota covering(String path) {
         for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
@@ -50,7 +51,7 @@ final class Quotas {
         return null;
     }
 
-    /** A transaction has created a znode: the limits begin a quota, the stats begin to tell what is used. */
+    /** Handles a created znode. A limits znode defines a quota, and a stats znode is filled with the current usage. */
     void created(String path) {
         if (!path.startsWith(PREFIX)) {
             return;
@@ -64,24 +65,27 @@ final class Quotas {
         }
     }
 
-    /** A znode goes: with its limits, a quota does. */
+    /** Handles a deleted znode. Deleting a limits znode removes its quota. */
     void removed(String path) {
         if (path.startsWith(PREFIX)) {
             byPath.remove(owner(path, LIMITS));
         }
     }
 
-    /** Whether a znode's data is what this class writes: how much of a quota is used. */
+    /** Returns whether a path is a stats znode, whose data this class maintains. */
     static boolean isCounted(String path) {
         return path.startsWith(PREFIX) && path.endsWith(STATS);
     }
 
-    /** Whose quota a znode below {@link #PREFIX} describes; empty for any other znode, and for the root, which has no quota. */
+    /**
+     * Returns the path whose quota a znode below {@link #PREFIX} describes. The result is empty for other znodes, and
+     * for the root, which cannot have a quota.
+     */
     private static String owner(String path, String name) {
         return path.endsWith(name) ? path.substring(ZnodePath.QUOTA.length(), path.length() - name.length()) : "";
     }
 
-    /** The tree was loaded: finds the quotas and measures what is used of each. */
+    /** Finds all quotas and recomputes their usage, after the tree has been loaded. */
     void loaded() {
         Znode quotas = znodes.find(ZnodePath.QUOTA, ZnodePath.QUOTA.length());
         Deque<ZnodeStore.Located> left = new ArrayDeque<>();
@@ -99,7 +103,7 @@ final class Quotas {
         }
     }
 
-    /** Znodes or bytes more or less at a path. */
+    /** Adds to the usage of the quota that covers a path. The amounts may be negative. */
     void changed(String path, long countAdded, long bytesAdded) {
         Quota quota = covering(path);
         if (quota != null) {

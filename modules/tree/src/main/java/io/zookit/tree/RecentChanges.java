@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The last changes of a tree, for clients that were away: what has happened to which znode, and who might read it then. The log on disk does not
- * say who might read a znode that is gone. Holds as many changes as fit into a number of bytes; the oldest go first.
+ * The most recent changes to a tree, for clients that resume after a disconnect. Each change records the znode's ACL at
+ * that time, which the transaction log cannot provide for a deleted znode. Memory use is bounded; the oldest changes
+ * are evicted first.
  *
- * <p>Owned by the thread that owns the tree.
+ * <p>Not thread-safe; used only by the thread that owns the tree.
  */
 public final class RecentChanges {
-    /** What can happen to a znode. */
+    /** The type of a change. */
     public enum Kind {
         CREATED,
         DELETED,
@@ -22,11 +23,11 @@ public final class RecentChanges {
     }
 
     /**
-     * One change.
+     * A change to one znode.
      *
-     * @param zxid of the transaction, which may have made others as well
-     * @param path the znode
-     * @param acl its list at that time
+     * @param zxid the zxid of the transaction, which may have made other changes too
+     * @param path the path of the znode
+     * @param acl the znode's ACL at the time of the change
      */
     public record Change(long zxid, Kind kind, String path, List<Acl> acl) {}
 
@@ -42,12 +43,12 @@ public final class RecentChanges {
 
     private static final int PAGE_BYTES_MAX = 1 << 16;
 
-    /** The oldest changes go by the page, so there are so many of them at least. */
+    /** The memory is divided into at least this many pages, because changes are evicted a page at a time. */
     private static final int PAGES_MIN = 16;
 
     private final long bytesMax;
     private final int pageBytes;
-    /** Those that hold changes, oldest first. */
+    /** The pages in use, oldest first. */
     private final Deque<ChangePage> pages = new ArrayDeque<>();
 
     /** Oldest first. */
@@ -58,19 +59,21 @@ public final class RecentChanges {
     private long knownAfter;
 
     /**
-     * @param bytesMax how much memory the changes may take; with 0 none are kept
+     * Creates an empty history.
+     *
+     * @param bytesMax the maximum memory for changes; 0 retains none
      */
     RecentChanges(long bytesMax) {
         this.bytesMax = bytesMax;
         pageBytes = (int) Math.min(PAGE_BYTES_MAX, bytesMax / PAGES_MIN);
     }
 
-    /** Every change with a greater zxid than this one is here. */
+    /** Returns the zxid after which the history is complete: every change with a greater zxid is retained. */
     public long knownAfter() {
         return knownAfter;
     }
 
-    /** What came before a zxid, this one included, is not known, or not completely. */
+    /** Marks the history up to and including a zxid as unknown or incomplete. */
     public void unknownUpTo(long zxid) {
         knownAfter = Math.max(knownAfter, zxid);
     }
@@ -94,7 +97,7 @@ public final class RecentChanges {
         lastZxid = Math.max(lastZxid, zxid);
     }
 
-    /** The tree is another one, as it was after a zxid. */
+    /** Discards the history, after the tree has been replaced by its state at the given zxid. */
     void restart(long zxid) {
         pages.clear();
         gaps.clear();
@@ -119,7 +122,7 @@ public final class RecentChanges {
         bytes += page.bytes() - before;
     }
 
-    /** An empty page: that of the oldest changes, when there is no room for another. */
+    /** Returns an empty page. At the memory limit, evicts the oldest pages and reuses one if possible. */
     private ChangePage nextPage(String path) {
         ChangePage free = null;
         while (bytes + pageBytes > bytesMax && !pages.isEmpty()) {
@@ -133,11 +136,11 @@ public final class RecentChanges {
     }
 
     /**
-     * Tells of changes in their order, and stops only between transactions.
+     * Passes changes to a consumer in order, stopping only at a transaction boundary.
      *
-     * @param after a zxid, not before {@link #knownAfter}
-     * @param taker says whether it wants to hear of more transactions than this one
-     * @return the zxid of the last transaction that was told, or {@link Long#MAX_VALUE} when there is no later one
+     * @param after the zxid after which to start; at least {@link #knownAfter}
+     * @param taker receives each change and returns whether to continue with the next transaction
+     * @return the zxid of the last transaction delivered, or {@link Long#MAX_VALUE} if no later changes remain
      */
     public long tell(long after, Predicate<Change> taker) {
         boolean more = true;

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * Numbers for sequential znodes whose parent has used up its counter. The counter of the parent is a part of the replicated state, and
- * there it stays at its greatest value, at Apache's servers too. So a leader that went by it would find the same name taken for ever. This
- * one goes on from there to -2147483648, as ZooKeeper's guide for programmers says, by a count of its own: the followers get complete
- * names and need not know.
+ * Generates suffixes for sequential znodes whose parent's counter is exhausted. The counter is replicated state and
+ * stays at its maximum, as it does in Apache ZooKeeper, so using it would produce the same name forever. This class
+ * wraps around to -2147483648, as the ZooKeeper Programmer's Guide specifies. Its counters exist only on the leader;
+ * followers receive complete names.
  *
- * <p>A new leader does not know how far the count had come, and begins behind the names that are there.
+ * <p>A new leader does not have the previous leader's counters, and resumes after the names that exist.
  */
 final class SequenceOverflow {
-    /** Parents whose count is kept; of others the next number is looked for again. */
+    /** The maximum number of parents whose counter is cached. For other parents the next suffix is searched again. */
     private static final int PARENTS_MAX = 10_000;
 
     private final Map<String, Integer> next = new LinkedHashMap<>(16, 0.75f, true) {
@@ -26,9 +26,9 @@ final class SequenceOverflow {
     };
 
     /**
-     * The next number below a parent.
+     * Returns the next suffix for a parent.
      *
-     * @param isTaken whether there is a znode with the wanted name and a number
+     * @param isTaken tests whether a znode with the requested name and a given suffix exists
      */
     int next(String parent, IntPredicate isTaken) {
         int number = firstFree(next.getOrDefault(parent, Integer.MAX_VALUE), isTaken);
@@ -36,7 +36,10 @@ final class SequenceOverflow {
         return number;
     }
 
-    /** Mostly the first number. Behind a new leader's first one there may be millions, so the steps grow and then shrink again. */
+    /**
+     * Finds a free suffix by exponential and then binary search. Usually the first candidate is free, but a new leader
+     * may have to skip millions.
+     */
     private static int firstFree(int from, IntPredicate isTaken) {
         if (!isTaken.test(from)) {
             return from;

@@ -6,15 +6,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Goes through the whole tree in small steps and captures it exactly as it was at the beginning, while transactions go on being
- * applied in between: a znode about to change or to go is captured first, its uncaptured ancestors before it. What was created
- * since the beginning is passed over.
+ * Takes a consistent snapshot of the tree in small steps, while transactions continue to be applied between the steps.
+ * A znode that is about to be changed or deleted is captured first, preceded by its uncaptured ancestors. Znodes
+ * created after the start of the walk are skipped.
  *
- * <p>The walk keeps a stack as deep as the tree, of the directories of one page at each depth, and nothing else; a mark on each znode
- * says how far the walk is with it. Called by the thread that owns the tree.
+ * <p>The walk keeps only a stack that holds, for each level of the tree, the directories (znodes with children) of one
+ * page. A mark on each znode records the walk's progress. Not thread-safe; used only by the thread that owns the tree.
  */
 public final class SnapshotWalk {
-    /** A new znode means one more to pass over, and a part of one more page, in a directory the walk may be in. */
+    /** The extra work per created znode: one more znode to skip, and part of one more page. */
     private static final int VISITS_PER_CREATION = 2;
 
     private final ZnodeStore znodes;
@@ -22,10 +22,10 @@ public final class SnapshotWalk {
     private final long zxid;
     private final long digest;
 
-    /** The mark of a znode that is captured, while its children may not be. */
+    /** The mark of a znode that has been captured, although its children may not have been. */
     private final int captured;
 
-    /** The mark of a znode that is captured and whose children the walk has begun with, or that is none of its business. */
+    /** The mark of a captured znode whose children are queued or visited, and of a znode created during the walk. */
     private final int entered;
 
     private final Deque<Directory> stack = new ArrayDeque<>();
@@ -41,28 +41,29 @@ public final class SnapshotWalk {
         entered = 2 * number + 1;
     }
 
-    /** The zxid of the state that is captured. */
+    /** Returns the zxid of the captured state. */
     public long zxid() {
         return zxid;
     }
 
-    /** The digest of the state that is captured. */
+    /** Returns the digest of the captured state. */
     public long digest() {
         return digest;
     }
 
-    /** Whether every znode has been captured. */
+    /** Returns whether every znode has been captured. */
     public boolean isComplete() {
         return complete;
     }
 
     /**
-     * Goes on for a while. To what is asked for comes a little for each znode created since the last step, so that a directory
-     * cannot grow faster than it is walked.
+     * Advances the walk. It does some extra work for each znode created since the last step, so that a directory cannot
+     * grow faster than it is walked.
      *
-     * @param nodesMax how many znodes to look at; at least 1. The page it ends in, some hundred znodes, is finished
-     * @return whether the walk is complete; further steps then do nothing
-     * @throws IllegalStateException when the walk was aborted
+     * @param nodesMax the number of znodes to visit, at least 1; the last page, which holds up to a few hundred znodes,
+     *     is always finished
+     * @return whether the walk is complete, after which further steps do nothing
+     * @throws IllegalStateException if the walk was aborted
      */
     public boolean step(int nodesMax) {
         if (complete) {
@@ -81,14 +82,14 @@ public final class SnapshotWalk {
         return complete;
     }
 
-    /** Gives up; znodes captured so far are worthless. Does nothing when the walk is complete. */
+    /** Aborts the walk. The znodes captured so far must be discarded. Does nothing if the walk is complete. */
     public void abort() {
         if (znodes.walk() == this) {
             znodes.walkAborted();
         }
     }
 
-    /** Looks at one page of the innermost directory and returns how many znodes that were, an empty page being one. */
+    /** Visits one page of the innermost directory and returns the work done: its number of znodes plus one. */
     private int visitPage() {
         Directory directory = stack.peekLast();
         if (directory == null) {
@@ -131,16 +132,16 @@ public final class SnapshotWalk {
         }
     }
 
-    /** A znode is new: neither it nor what will be below it is to be captured. */
+    /** Marks a new znode, so that neither it nor its descendants are captured. */
     void created(Znode node) {
         createdSinceStep++;
         node.walkMark(entered);
     }
 
     /**
-     * A znode is about to change. When it has been captured, so have its ancestors.
+     * Captures a znode and its ancestors before it changes. The ancestors of a captured znode are always captured.
      *
-     * @param path the first {@code length} characters are its path
+     * @param path a string whose first {@code length} characters are the znode's path
      */
     void beforeChange(Znode node, String path, int length) {
         if (node.walkMark() == captured || node.walkMark() == entered) {
@@ -158,7 +159,7 @@ public final class SnapshotWalk {
         captureOnce(node, path.substring(0, length));
     }
 
-    /** A directory the walk is in. Its table may grow meanwhile, and go altogether, but not shrink. */
+    /** A directory being walked. Its child table may grow or be dropped during the walk, but never shrinks. */
     private static final class Directory {
         private final Znode node;
         private final String prefix;

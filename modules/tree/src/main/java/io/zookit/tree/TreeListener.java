@@ -4,11 +4,11 @@ import io.zookit.model.Acl;
 import java.util.List;
 
 /**
- * Hears of every change of the tree, right after it was made and in the order of the changes; called by the thread that applies.
- * Must not change the tree.
+ * A listener for changes to the tree. It is notified of every change in order, immediately after the change, on the
+ * thread that applies transactions. It must not modify the tree.
  */
 public interface TreeListener {
-    /** Hears nothing: for replay, before there are watches. */
+    /** A listener that ignores all changes, for log replay before any watches exist. */
     TreeListener NONE = new TreeListener() {
         @Override
         public void created(String path, List<Acl> acl, String parentPath, List<Acl> parentAcl) {}
@@ -21,30 +21,30 @@ public interface TreeListener {
     };
 
     /**
-     * A znode was created.
+     * Called when a znode has been created.
      *
-     * @param path the new znode
-     * @param acl its list
-     * @param parentPath its parent, which has one child more
-     * @param parentAcl the parent's list
+     * @param path the path of the new znode
+     * @param acl its ACL
+     * @param parentPath the path of its parent
+     * @param parentAcl the parent's ACL
      */
     void created(String path, List<Acl> acl, String parentPath, List<Acl> parentAcl);
 
     /**
-     * A znode was deleted.
+     * Called when a znode has been deleted.
      *
-     * @param path the former znode
-     * @param acl the list it had
-     * @param parentPath its parent, which has one child less
-     * @param parentAcl the parent's list
+     * @param path the path of the deleted znode
+     * @param acl its last ACL
+     * @param parentPath the path of its parent
+     * @param parentAcl the parent's ACL
      */
     void deleted(String path, List<Acl> acl, String parentPath, List<Acl> parentAcl);
 
     /**
-     * The data of a znode was set, possibly to what it was.
+     * Called when the data of a znode has been set, even if the value is unchanged.
      *
-     * @param path the znode
-     * @param acl its list
+     * @param path the path of the znode
+     * @param acl its ACL
      */
     void dataChanged(String path, List<Acl> acl);
 }

@@ -9,14 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a tree from a snapshot. The tree was emptied when the loader was made and can be read meanwhile, but takes no transaction
- * before {@link #finish}; when loading fails, make another loader. Called by the thread that owns the tree.
+ * Loads a tree from a snapshot. The tree is cleared when the loader is created. It can be read during the load, but
+ * accepts no transactions until {@link #finish}. If loading fails, start over with a new loader. Not thread-safe; used
+ * only by the thread that owns the tree.
  */
 public final class TreeLoader {
     private final DataTree tree;
     private final ZnodeStore znodes;
 
-    /** Snapshots list siblings together, so the parent is mostly the one of the znode before. */
+    /** Caches the last parent, because snapshots list siblings together. */
     private String parentPath = "";
 
     private @Nullable Znode parent;
@@ -29,17 +30,17 @@ public final class TreeLoader {
     /**
      * Loads a znode.
      *
-     * @param path complete path; the root is {@code /} or, as old snapshots have it, empty
-     * @param data its data from position to limit, which is copied; {@code null} for none
-     * @param acl its list
-     * @param stat its stored facts
-     * @throws BrokenSnapshotException when its parent was not loaded before, or the znode itself was
+     * @param path the full path; the root is {@code /} or, in old snapshots, the empty string
+     * @param data the data from position to limit, which is copied; {@code null} for null data
+     * @param acl the ACL
+     * @param stat the persisted stat
+     * @throws BrokenSnapshotException if the parent has not been loaded, or the znode is a duplicate
      */
     public void load(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         take(path, copyOf(data), acl, stat);
     }
 
-    /** The data of a znode from position to limit in a new array, for {@link #take}. Any thread. */
+    /** Copies a znode's data, from position to limit, into a new array for {@link #take}. Thread-safe. */
     public static byte @Nullable [] copyOf(@Nullable ByteBuffer data) {
         if (data == null) {
             return null;
@@ -49,7 +50,7 @@ public final class TreeLoader {
         return bytes;
     }
 
-    /** Like {@link #load}, with data that belongs to the tree from now on. */
+    /** Loads a znode like {@link #load}, but takes ownership of the data array instead of copying it. */
     public void take(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {
         int slash = path.lastIndexOf('/');
         boolean isRoot = path.isEmpty() || path.equals(ZnodePath.ROOT);
@@ -86,10 +87,10 @@ public final class TreeLoader {
     }
 
     /**
-     * Ends loading: the tree takes transactions again.
+     * Completes the load, after which the tree accepts transactions again.
      *
-     * @param zxid the last transaction the snapshot holds
-     * @throws BrokenSnapshotException when no root was loaded
+     * @param zxid the last transaction that the snapshot contains
+     * @throws BrokenSnapshotException if no root was loaded
      */
     public void finish(long zxid) {
         if (znodes.root() == null) {

@@ -1,22 +1,22 @@
 package io.zookit.tree;
 
 /**
- * How a tree behaves.
+ * The options of a data tree.
  *
- * @param digestEnabled whether the digest is kept up to date; without it every digest is 0
- * @param extendedTypes whether owners with the TTL mark are TTL znodes; otherwise they are ephemerals of a session with a strange
- *     number. All members of an ensemble need the same setting.
- * @param hashSalt spreads child names over the buckets of a directory, so that names cannot be chosen to collide; it also decides
- *     the order in which children are listed, and nothing else
- * @param changesBytesMax how much memory {@link DataTree#recentChanges} may take; with 0 none are kept
+ * @param digestEnabled whether the digest is maintained; if not, it is always 0
+ * @param extendedTypes whether an ephemeral owner value with the TTL marker denotes a TTL znode; if not, it is treated
+ *     as a session ID. All members of an ensemble must use the same setting.
+ * @param hashSalt the salt for hashing child names, which prevents deliberate collisions; its only other effect is on
+ *     the order in which children are listed
+ * @param changesBytesMax the maximum memory for {@link DataTree#recentChanges}; 0 retains no changes
  */
 public record TreeOptions(boolean digestEnabled, boolean extendedTypes, long hashSalt, long changesBytesMax) {
-    /** Options without recent changes. */
+    /** Creates options that retain no recent changes. */
     public TreeOptions(boolean digestEnabled, boolean extendedTypes, long hashSalt) {
         this(digestEnabled, extendedTypes, hashSalt, 0);
     }
 
-    /** Options with salt 0: good enough where names come from friends. */
+    /** Creates options that retain no recent changes and use salt 0, which is adequate when all clients are trusted. */
     public TreeOptions(boolean digestEnabled, boolean extendedTypes) {
         this(digestEnabled, extendedTypes, 0);
     }

@@ -13,17 +13,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the transactions that make the lasting znodes of one tree those of another: data, access lists, versions, and the numbers that the next
- * sequential znodes get. What is the same already costs nothing, so that a second pass shows whether clients wrote during the first one. Zxids and
- * times are those of the transactions.
+ * Computes the transactions that make the non-ephemeral znodes of a tree equal to those of a target tree, for a
+ * restore. It covers data, ACLs, versions and sequence counters; zxids and timestamps are those of the new
+ * transactions. Znodes that already match produce no transactions, so a second pass reveals whether clients wrote
+ * during the first.
  *
- * <p>Ephemerals belong to sessions and not to the data: those that are wanted are left out, and those that are there stay, unless they are below
- * a znode that goes. The list of an ensemble's members is left alone as well, and what is used of a quota, which the tree counts itself.
+ * <p>Ephemeral znodes belong to sessions and are not restored. Those in the target tree are skipped, and existing ones
+ * are kept unless they are in the way of a restored znode or below a deleted one. The ensemble configuration is left
+ * unchanged, and so is quota usage, which the tree maintains itself.
  *
- * <p>Pure; owned by the thread that owns the tree that changes.
+ * <p>Performs no I/O. Not thread-safe; used only by the thread that owns the tree being changed.
  */
 public final class TreeReplacement {
-    /** A child that comes and goes at once, because the number of the next one follows from those there have been. */
+    /** The name of a temporary child, created and deleted to advance its parent's sequence counter. */
     private static final String COUNTED = "restored";
 
     private final DataTree wanted;
@@ -31,46 +33,48 @@ public final class TreeReplacement {
     private final Deque<Txn> ready = new ArrayDeque<>();
     private long changes;
 
-    /** What is to be done with a znode. */
+    /** The action to take for a znode. */
     private enum Kind {
-        /** Make it as it is wanted. */
+        /** Create or update the znode to match the target. */
         COMPARE,
-        /** The same, where another one was in its place. */
+        /** The same, after removing a znode of a different type or owner at that path. */
         COMPARE_AGAIN,
-        /** Look at its children. */
+        /** Process the children. */
         ENTER,
-        /** Take it and everything below it away. */
+        /** Delete the znode and all its descendants. */
         REMOVE,
-        /** The same, once its children have gone. */
+        /** Delete the znode, now that its children have been deleted. */
         REMOVE_EMPTY,
-        /** Have its children counted as far as they are wanted. */
+        /** Advance the sequence counter to the target value. */
         COUNT
     }
 
     private record Step(Kind kind, String path) {}
 
     /**
-     * @param wanted is not changed any more
+     * Starts a pass over the tree.
+     *
+     * @param wanted the target tree, which must no longer be modified
      */
     public TreeReplacement(DataTree wanted) {
         this.wanted = wanted;
         steps.push(new Step(Kind.COMPARE, ZnodePath.ROOT));
     }
 
-    /** How many transactions there were so far. */
+    /** Returns the number of transactions proposed so far. */
     public long changes() {
         return changes;
     }
 
     /**
-     * Goes on for a while.
+     * Does a bounded amount of work.
      *
-     * @param now the tree
-     * @param pending the tree after everything proposed
-     * @param looksMax how many znodes to look at
-     * @param room whether another transaction may be proposed
-     * @param propose proposes one at once
-     * @return whether there is more to do
+     * @param now the committed tree
+     * @param pending the tree after all outstanding proposals
+     * @param looksMax the maximum number of steps, each of which handles one znode or one transaction
+     * @param room returns whether another transaction may be proposed
+     * @param propose proposes a transaction immediately
+     * @return whether work may remain
      */
     public boolean work(DataTree now, PendingTree pending, int looksMax, BooleanSupplier room, Consumer<Txn> propose) {
         for (int looks = 0; looks < looksMax && room.getAsBoolean(); looks++) {
@@ -91,7 +95,10 @@ public final class TreeReplacement {
         return true;
     }
 
-    /** Clients may have written since a transaction was found; the next pass sees what they left. */
+    /**
+     * Returns whether a transaction is still applicable. Clients may have written since it was computed; the next pass
+     * handles their changes.
+     */
     private static boolean isPossible(Txn txn, PendingTree pending) {
         if (txn instanceof Txn.Create create) {
             PendingZnode above = pending.find(ZnodePath.parent(create.path()));
@@ -192,7 +199,7 @@ public final class TreeReplacement {
                 : Arrays.copyOfRange(node.content(), node.dataOffset(), node.dataOffset() + node.dataLength());
     }
 
-    /** The last step that is put on the pile is the first one: what is in the way goes before anything comes. */
+    /** Schedules the children of a znode. The steps form a stack, so deletions, pushed last, run before creations. */
     private void enter(String path, DataTree now) {
         steps.push(new Step(Kind.COUNT, path));
         Znode want = wanted.find(path);
@@ -228,7 +235,7 @@ public final class TreeReplacement {
                 known.children(name -> steps.push(new Step(Kind.REMOVE, ZnodePath.child(path, name))));
             }
         }
-        // Where a client has just made another child, the next pass sees it.
+        // If a client has just created another child, the next pass handles it.
     }
 
     private void count(String path, PendingTree pending) {

@@ -11,11 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A committed znode. To everyone outside it is a view to read from, valid until the next transaction is applied.
+ * A znode of the committed tree. Outside this package it is a read-only view that is valid until the next transaction
+ * is applied.
  *
- * <p>The fields are laid out for a million of them: 72 bytes here (with compressed references) plus one array that holds name and
- * data. Only data that is long has an array of its own: the one it came in, so that it is never copied. A znode knows neither its
- * parent nor its whole path: the caller that has found it knows both.
+ * <p>The layout is optimized for millions of znodes: 72 bytes per object (with compressed references), plus one array
+ * for both name and data. Only large data has a separate array, namely the one it arrived in, so it is never copied. A
+ * znode stores neither its parent nor its full path; the caller that looked it up has both.
  */
 public final class Znode implements PendingZnode {
     private static final byte[] NO_BYTES = new byte[0];
@@ -25,11 +26,11 @@ public final class Znode implements PendingZnode {
     private static final int WALK_MARK_SHIFT = 3;
     private static final int WALK_MARK_MASK = 0x1f;
     private static final int UNUSED_SHIFT = 8;
-    /** Data may become shorter by so many bytes and stay in its array. */
+    /** The data may shrink by up to this many bytes without reallocating the array. */
     private static final int UNUSED_BYTES_MAX = 0x1f;
 
     private static final int LENGTH_BITS = 7;
-    /** An array of its own costs some thirty bytes. */
+    /** Data of at least this size keeps its own array, which costs about 30 extra bytes. */
     private static final int OWN_ARRAY_BYTES_MIN = 512;
 
     private long czxid;
@@ -38,36 +39,37 @@ public final class Znode implements PendingZnode {
     private long mtime;
     private int version;
 
-    /** Its part of the tree's digest, see {@link NodeDigest}; 0 when it does not count. */
+    /** Its contribution to the tree digest (see {@link NodeDigest}); 0 if it is excluded from the digest. */
     int digest;
 
     /**
-     * From high to low: how many bytes at the end of {@link #content} are unused; 5 bits that the last {@link SnapshotWalk} that came by has left; 3 flags.
+     * Packed fields, from high to low bits: the number of unused bytes at the end of {@link #content}; the 5-bit mark
+     * of the last {@link SnapshotWalk} that visited the znode; 3 flags.
      */
     private int marks;
 
     /**
-     * Length of the name (seven bits a byte, low bits first, high bit set on all but the last), name, and data unless it has an
-     * array of its own. New data that fits is written over the old. A new array for each change would outlive the next collection in a large
-     * tree, and the collector would copy it while clients wait.
+     * The length of the name as a varint (seven bits per byte, low bits first, high bit set on all bytes but the last),
+     * the name, and the data unless it has its own array. New data is written in place if it fits. In a large tree, a
+     * new array per change would survive the next garbage collection and be copied while clients wait.
      */
     private byte[] content;
 
-    /** Data that is long; never changed. */
+    /** The data, if it is large. The array is never modified. */
     private byte @Nullable [] longData;
 
     private @Nullable ZnodeDetails details;
     AclTable.SharedAcl sharedAcl;
 
     /**
-     * A new znode.
+     * Creates a znode.
      *
-     * @param stat its facts
-     * @param path its path
-     * @param nameStart where its name begins there
-     * @param data its data, {@code null} for none; never changed from now on
-     * @param ephemeral whether its owner is a session
-     * @param digested whether it counts in the tree's digest
+     * @param stat the persisted stat
+     * @param path the full path
+     * @param nameStart the index in the path at which the name starts
+     * @param data the data, or {@code null}; the caller must not modify it afterward
+     * @param ephemeral whether a session owns the znode
+     * @param digested whether the znode is included in the tree digest
      */
     Znode(
             PersistedStat stat,
@@ -151,7 +153,7 @@ public final class Znode implements PendingZnode {
         return NameBytes.equal(content, nameOffset(), nameLength(), path, from, to);
     }
 
-    /** What the last {@link SnapshotWalk} that came by has left, 1 to 31; 0 for none. */
+    /** Returns the mark (1 to 31) of the last {@link SnapshotWalk} that visited this znode, or 0 if there is none. */
     int walkMark() {
         return (marks >>> WALK_MARK_SHIFT) & WALK_MARK_MASK;
     }
@@ -164,7 +166,7 @@ public final class Znode implements PendingZnode {
         return (marks & flag) != 0;
     }
 
-    /** The last component of its path; empty for the root. */
+    /** Returns the last element of the znode's path, which is empty for the root. */
     public String name() {
         return NameBytes.text(content, nameOffset(), nameLength());
     }
@@ -175,7 +177,10 @@ public final class Znode implements PendingZnode {
         return ownArray == null ? content : ownArray;
     }
 
-    /** Whether {@link #content} stays as it is when the znode changes, so that it may be kept without a copy. It does for long data. */
+    /**
+     * Returns whether {@link #content} is immutable and can therefore be retained without a copy. This is the case for
+     * large data.
+     */
     public boolean isContentUnchanging() {
         return longData != null;
     }
@@ -190,13 +195,13 @@ public final class Znode implements PendingZnode {
         return is(HAS_DATA) ? dataBytes() : -1;
     }
 
-    /** Bytes of data, 0 also when there is none. */
+    /** Returns the length of the data, or 0 for null data. */
     int dataBytes() {
         byte[] ownArray = longData;
         return ownArray == null ? content.length - nameEnd() - (marks >>> UNUSED_SHIFT) : ownArray.length;
     }
 
-    /** The facts as a client sees them. */
+    /** Returns the stat as clients see it. */
     public Stat stat() {
         int children = childCount();
         return new Stat(
@@ -284,7 +289,7 @@ public final class Znode implements PendingZnode {
         return table == null ? 0 : table.nameBytes();
     }
 
-    /** Gives the names of the children, in no particular order. */
+    /** Passes the name of each child to a consumer, in no particular order. */
     public void children(Consumer<String> consumer) {
         ChildTable table = children();
         if (table != null) {
@@ -292,20 +297,20 @@ public final class Znode implements PendingZnode {
         }
     }
 
-    /** The names of the children, in no particular order; a new list. */
+    /** Returns a new list of the children's names, in no particular order. */
     public List<String> childNames() {
         List<String> names = new ArrayList<>(childCount());
         children(names::add);
         return names;
     }
 
-    /** The children, {@code null} when there are none. */
+    /** Returns the child table, or {@code null} if there are no children. */
     @Nullable
     ChildTable children() {
         return details == null ? null : details.children;
     }
 
-    /** Finds the child named by the characters {@code from} to {@code to} of a path. */
+    /** Finds the child whose name is the characters {@code from} to {@code to} of a path. */
     @Nullable
     Znode child(String path, int from, int to, NameHash names) {
         ChildTable table = children();
@@ -313,9 +318,9 @@ public final class Znode implements PendingZnode {
     }
 
     /**
-     * Adds a child whose name is not there yet.
+     * Adds a child. No child with that name may exist.
      *
-     * @param hash of its name
+     * @param hash the hash of the child's name
      */
     void addChild(Znode child, int hash) {
         ZnodeDetails own = ownDetails();
@@ -328,9 +333,9 @@ public final class Znode implements PendingZnode {
     }
 
     /**
-     * Takes a child out. The last one takes the whole table with it.
+     * Removes a child. Removing the last child drops the child table.
      *
-     * @param hash of its name
+     * @param hash the hash of the child's name
      */
     void removeChild(Znode child, int hash, boolean mayShrink) {
         ZnodeDetails own = ownDetails();
@@ -346,7 +351,7 @@ public final class Znode implements PendingZnode {
     /**
      * Replaces the data.
      *
-     * @param data {@code null} for none; never changed from now on
+     * @param data the new data, or {@code null}; the caller must not modify it afterward
      */
     void setData(byte @Nullable [] data, long zxid, long timeMillis, int newVersion) {
         byte[] ownArray = longOrNull(data);

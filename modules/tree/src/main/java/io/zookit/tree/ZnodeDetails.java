@@ -4,8 +4,8 @@ import io.zookit.model.EphemeralOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts in which a znode differs from an untouched persistent leaf. Most znodes are such leaves and have no details at all,
- * which is where the memory is saved.
+ * The fields in which a znode differs from a persistent leaf that has never had children or an ACL change. Most znodes
+ * are such leaves and have no details object, which saves memory.
  */
 final class ZnodeDetails {
     long pzxid;

@@ -12,12 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The znodes with everything that is counted or indexed about them. All changes of a tree are made of the few edits here, each of
- * which first lets a running walk capture the old form and then keeps the digest, the counters and the indices right. Which edits
- * a transaction means is not known here.
+ * Stores the znodes together with their counters and indexes. Every change to the tree consists of the primitive edits
+ * in this class. Each edit first lets a running snapshot walk capture the old state, and then updates the digest, the
+ * counters and the indexes. The caller decides which edits a transaction requires.
  */
 final class ZnodeStore {
-    /** Walks have numbers from 1 to this, so that a mark on a znode fits five bits. */
+    /** Walks are numbered from 1 to this value, so that a znode's mark fits into five bits. */
     static final int WALK_NUMBERS = 15;
 
     final OwnerIndex owners;
@@ -28,7 +28,10 @@ final class ZnodeStore {
     private final boolean digestEnabled;
     private @Nullable Znode root;
     private @Nullable SnapshotWalk walk;
-    /** Requests come in runs for one directory. Its path is the beginning of another one; forgotten when any znode goes. */
+    /**
+     * Caches the last directory looked up, because consecutive requests often share it. Its path is stored as a prefix
+     * of a longer string. Cleared whenever a znode is removed.
+     */
     private @Nullable Znode lastDirectory;
 
     private String lastDirectoryPath = "";
@@ -61,7 +64,7 @@ final class ZnodeStore {
         return acls.size();
     }
 
-    /** Characters of all paths plus bytes of all data. */
+    /** Returns the total number of characters in all paths plus the bytes of all data. */
     long dataBytes() {
         return dataBytes;
     }
@@ -76,7 +79,7 @@ final class ZnodeStore {
         return walk;
     }
 
-    /** Begins a walk; there must be none. */
+    /** Starts a snapshot walk. No other walk may be in progress. */
     SnapshotWalk startWalk(NodeCapture capture, long zxid) {
         Check.state(walk == null, "only one snapshot walk at a time");
         if (unfinishedWalks == WALK_NUMBERS - 1) {
@@ -93,13 +96,16 @@ final class ZnodeStore {
         walk = null;
     }
 
-    /** Every znode now has a mark of this walk, or none. */
+    /** Ends a completed walk. No znode has a mark from an earlier walk any more. */
     void walkCompleted() {
         walk = null;
         unfinishedWalks = 0;
     }
 
-    /** Needed once in {@link #WALK_NUMBERS} walks given up one after the other, when their numbers begin to repeat. */
+    /**
+     * Clears all marks. Needed only when so many consecutive walks were aborted that the {@link #WALK_NUMBERS} numbers
+     * are about to repeat.
+     */
     private void clearWalkMarks() {
         Deque<Located> left = new ArrayDeque<>();
         addRootTo(left);
@@ -116,7 +122,7 @@ final class ZnodeStore {
         }
     }
 
-    /** How many znodes are below a znode, itself not counted. */
+    /** Returns the number of descendants of a znode. */
     int countBelow(Znode node) {
         if (node == root) {
             return nodeCount - 1;
@@ -138,7 +144,7 @@ final class ZnodeStore {
         return count;
     }
 
-    /** The znode whose path is the first {@code length} characters of {@code path}. */
+    /** Finds the znode whose path is the first {@code length} characters of {@code path}. */
     @Nullable
     Znode find(String path, int length) {
         int slash = path.lastIndexOf('/', length - 1);
@@ -149,7 +155,7 @@ final class ZnodeStore {
         return directory == null ? null : directory.child(path, slash + 1, length, names);
     }
 
-    /** Like {@link #find}, and quicker when it is the parent of the one that was looked for before. */
+    /** Finds a znode like {@link #find} and caches it, which speeds up repeated lookups of the same parent. */
     @Nullable
     Znode directory(String path, int length) {
         Znode last = lastDirectory;
@@ -181,19 +187,19 @@ final class ZnodeStore {
         return length == 1 ? node : null;
     }
 
-    /** The child named by the characters {@code from} to {@code to} of a path. */
+    /** Finds the child whose name is the characters {@code from} to {@code to} of a path. */
     @Nullable
     Znode child(Znode parent, String path, int from, int to) {
         return parent.child(path, from, to, names);
     }
 
     /**
-     * Adds a znode that is not there yet.
+     * Adds a znode, which must not exist yet.
      *
-     * @param parent its parent, {@code null} for the root
-     * @param data its data; never changed from now on
-     * @param stat all its facts
-     * @param predicted what the proposer knows of it already; {@code null} for nothing
+     * @param parent the parent, or {@code null} for the root
+     * @param data the data; the caller must not modify it afterward
+     * @param stat the persisted stat
+     * @param predicted the prediction made when the change was proposed, or {@code null} if there is none
      */
     Znode add(
             @Nullable Znode parent,
@@ -226,7 +232,7 @@ final class ZnodeStore {
         return node;
     }
 
-    /** Removes a znode, and what is below it should there be something (only the replay of an older history can bring that about). */
+    /** Removes a znode and its descendants. It can have descendants only during a replay onto a newer tree. */
     void remove(Znode parent, String path, Znode node) {
         lastDirectory = null;
         Deque<Located> left = new ArrayDeque<>();
@@ -253,9 +259,9 @@ final class ZnodeStore {
     }
 
     /**
-     * Replaces the data, and with it version, mzxid and mtime.
+     * Replaces the data and updates the version, mzxid and mtime.
      *
-     * @param predicted what the proposer knows of it already; {@code null} for nothing
+     * @param predicted the prediction made when the change was proposed, or {@code null} if there is none
      */
     void setData(Znode node, TxnHeader header, Txn.SetData set, @Nullable ProposedChange predicted) {
         String path = set.path();
@@ -269,12 +275,12 @@ final class ZnodeStore {
         }
     }
 
-    /** Replaces the data and nothing else: for what the tree itself keeps in a znode. */
+    /** Replaces the data without changing the stat. Used for data that the tree maintains itself. */
     void rewriteData(Znode node, String path, byte[] data) {
         replaceData(node, path, data, node.mzxid(), node.mtime(), node.version());
     }
 
-    /** Leaves the digest alone, in which znodes that the server itself writes do not count. */
+    /** Replaces the data without updating the digest. Znodes that the server writes itself are excluded from it. */
     void replaceData(Znode node, String path, byte @Nullable [] data, long zxid, long timeMillis, int version) {
         beforeChange(node, path, path.length());
         dataBytes -= node.dataBytes();
@@ -282,7 +288,7 @@ final class ZnodeStore {
         dataBytes += node.dataBytes();
     }
 
-    /** Replaces the ACL, and with it the aversion. */
+    /** Replaces the ACL and the aversion. */
     void setAcl(Znode node, String path, List<Acl> acl, int aversion) {
         beforeChange(node, path, path.length());
         AclTable.SharedAcl former = node.sharedAcl;
@@ -293,9 +299,9 @@ final class ZnodeStore {
     }
 
     /**
-     * Sets what a znode knows about the changes among its children.
+     * Sets the cversion and pzxid of a znode.
      *
-     * @param path the first {@code length} characters are its path
+     * @param path a string whose first {@code length} characters are the znode's path
      */
     void setChildFacts(Znode node, String path, int length, int cversion, long pzxid) {
         if (cversion == node.cversion() && pzxid == node.pzxid()) {
@@ -307,7 +313,7 @@ final class ZnodeStore {
         node.setPzxid(pzxid);
     }
 
-    /** Every change of a znode that was there when a walk began must come by here first. */
+    /** Lets a running walk capture a znode. Must be called before every change to an existing znode. */
     void beforeChange(Znode node, String path, int length) {
         if (walk != null) {
             walk.beforeChange(node, path, length);
@@ -329,7 +335,7 @@ final class ZnodeStore {
         node.digest = now;
     }
 
-    /** A znode with its path, on a list of what is left to do. */
+    /** A znode with its path, as an entry in the work list of a traversal. */
     record Located(String path, Znode node) {
         void addChildrenTo(Deque<Located> left) {
             ChildTable children = node.children();

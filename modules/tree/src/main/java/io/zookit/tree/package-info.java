@@ -1,17 +1,16 @@
 /**
- * The replicated state: a tree of znodes, changed by transactions and by nothing else.
+ * The replicated state: a tree of znodes that is changed by transactions.
  *
- * <pre>
- *   TxnHeader + Txn ──► DataTree.apply ──► Outcome (for the reply)
- *                         │    └─────────► TreeListener (for the watches)
- *                         │ is the ground of
- *                         ▼
- *                     PendingTree      the tree as it will be once everything proposed has committed
- *                     SnapshotWalk     the tree as it was when the walk began
- *                     TreeLoader       the tree out of a snapshot
- * </pre>
+ * <ul>
+ *   <li>{@code DataTree} applies transactions. It returns an {@code Outcome} for the response and notifies a
+ *       {@code TreeListener}, which triggers watches.
+ *   <li>{@code PendingTree} is the tree as it will be after all outstanding proposals have been applied.
+ *   <li>{@code SnapshotWalk} captures the tree as it was when the walk started.
+ *   <li>{@code TreeLoader} loads the tree from a snapshot.
+ * </ul>
  *
- * Nothing here locks, blocks, reads a clock or starts a thread: one thread at a time owns a tree and everything made from it.
+ * <p>Nothing in this package locks, blocks, reads a clock or starts a thread. Only one thread at a time may use a tree
+ * and the objects derived from it.
  */
 @NullMarked
 package io.zookit.tree;
