@@ -1,4 +1,4 @@
-/** What clients can ask: each operation with its request, what is checked, what it does, and how it is answered. */
+/** The operations of the client protocol: request decoding, validation, transactions and responses. */
 module io.zookit.operation {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.tree;

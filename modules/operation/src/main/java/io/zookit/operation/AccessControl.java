@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what an ACL allows, by asking the authentication schemes. Deny is the default: a scheme that is missing allows nothing. Pure;
- * any thread.
+ * Evaluates ACLs with the help of the authentication schemes. Access is denied by default: an entry whose scheme is not
+ * loaded grants nothing. Immutable and thread-safe.
  */
 public final class AccessControl {
     private static final String AUTH_SCHEME = "auth";
@@ -22,8 +22,10 @@ public final class AccessControl {
     private final boolean skip;
 
     /**
-     * @param schemes the chosen schemes by name; they answer no where a plugin fails
-     * @param skip whether every check passes (the key {@code skipACL})
+     * Creates an access checker.
+     *
+     * @param schemes the configured schemes by name; they deny access if their plugin fails
+     * @param skip whether all checks pass, as set by {@code skipACL}
      */
     public AccessControl(Map<String, AuthScheme> schemes, boolean skip) {
         this.schemes = Map.copyOf(schemes);
@@ -31,11 +33,11 @@ public final class AccessControl {
     }
 
     /**
-     * Whether a client may do something.
+     * Returns whether an ACL grants a permission to a client.
      *
-     * @param acl the znode's list; an empty one allows everything
-     * @param permission one bit of {@link io.zookit.model.Permissions}, or several of which one suffices
-     * @param identities the identities of the client
+     * @param acl the znode's ACL; an empty list allows everything
+     * @param permission one bit of {@link io.zookit.model.Permissions}, or several bits of which any one suffices
+     * @param identities the client's identities
      */
     public boolean allows(List<Acl> acl, int permission, List<Id> identities) {
         if (acl == Acl.OPEN_UNSAFE || skip || acl.isEmpty() || isSuper(identities)) {
@@ -75,15 +77,16 @@ public final class AccessControl {
     }
 
     /**
-     * Completes the ACL a client asks for: drops duplicates, replaces {@code auth} by the identities that the client has proved.
+     * Validates and normalizes a requested ACL. Removes duplicates, and replaces each {@code auth} entry with the
+     * client's authenticated identities.
      *
-     * @return the list to store, or {@code null} when the wish is not valid (INVALID_ACL)
+     * @return the ACL to store, or {@code null} if the requested one is invalid (INVALID_ACL)
      */
     public @Nullable List<Acl> complete(List<Acl> wished, List<Id> identities) {
         if (wished == Acl.OPEN_UNSAFE || wished.equals(Acl.OPEN_UNSAFE)) {
             return Acl.OPEN_UNSAFE;
         }
-        // Duplicates are dropped from the wish, not from what it comes to (client protocol).
+        // As the client protocol specifies, duplicates are removed from the request, not from its expansion.
         List<Acl> completed = new ArrayList<>();
         Set<Acl> seen = new TreeSet<>(AclOrder::compare);
         for (Acl entry : wished) {
@@ -99,7 +102,7 @@ public final class AccessControl {
         return completed.isEmpty() ? null : List.copyOf(completed);
     }
 
-    /** What one wished entry stands for; empty when it is not valid. */
+    /** Expands one requested entry. Returns an empty list if it is invalid. */
     private List<Acl> complete(Acl entry, List<Id> identities) {
         if (entry.id().equals(Id.ANYONE)) {
             return List.of(entry);
@@ -122,7 +125,7 @@ public final class AccessControl {
         return entries;
     }
 
-    /** The part of an identity that may be shown to its owner and to others. */
+    /** Returns the part of an identity that is safe to show, both to the client itself and to others. */
     public String userName(Id identity) {
         AuthScheme scheme = schemes.get(identity.scheme());
         return scheme == null ? identity.id() : scheme.userName(identity.id());

@@ -3,8 +3,8 @@ package io.zookit.operation;
 import io.zookit.model.Acl;
 import java.util.List;
 
-/** The request for another ACL. */
+/** The body of a setACL request. */
 public interface AclRequest extends RequestBody {
-    /** The list as the client has sent it. */
+    /** Returns the ACL as the client sent it. */
     List<Acl> acl();
 }

@@ -8,8 +8,8 @@ import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets a watch that stays: on one path, or on a path and everything below it. The znode need not exist, and permission is asked
- * for each event, not here.
+ * The addWatch operation, which sets a persistent watch on a path and optionally on its descendants. The znode need not
+ * exist. Permissions are checked for each event, not when the watch is set.
  */
 final class AddWatchOperation implements ReadOperation<AddWatchOperation.AddWatch> {
     private static final int PERSISTENT = 0;

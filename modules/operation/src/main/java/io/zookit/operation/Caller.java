@@ -4,18 +4,18 @@ import io.zookit.model.Id;
 import io.zookit.watch.WatchEventType;
 import java.util.List;
 
-/** The client behind a request, as operations see it: its identities, and where its watch events go. */
+/** The client that sent a request, as operations see it: its identities and the destination of its watch events. */
 public interface Caller {
-    /** Its session. */
+    /** Returns the client's session ID. */
     long sessionId();
 
-    /** Everything it is known to be. */
+    /** Returns all identities of the client. */
     List<Id> identities();
 
     /**
-     * Sends it a watch event, before any reply that is written later.
+     * Sends a watch event to the client, ahead of any response that is written later.
      *
-     * @param zxid of the change; -1 for what it missed while it was away
+     * @param zxid the zxid of the change, or -1 for a change that the client missed while disconnected
      */
     void event(WatchEventType type, String path, long zxid);
 }

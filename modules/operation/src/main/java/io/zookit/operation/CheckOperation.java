@@ -11,10 +11,15 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rest of a multi depend on a version. Only a part of a multi; alone it is an unknown operation. */
+/**
+ * The check operation, which makes a multi conditional on a znode's version. It is valid only within a multi; on its
+ * own it is an unknown operation.
+ */
 final class CheckOperation implements WriteOperation<CheckOperation.CheckVersion> {
     /**
-     * @param version the version it must have, -1 for any
+     * A check request.
+     *
+     * @param version the expected version, or -1 for any
      */
     record CheckVersion(@Nullable String path, int version) implements RequestBody {}
 

@@ -9,16 +9,16 @@ import io.zookit.wire.JuteWriter;
 import java.util.List;
 
 /**
- * Ends the caller's session and removes its ephemerals, all in one transaction.
+ * The closeSession operation, which ends the caller's session and deletes its ephemeral znodes in one transaction.
  *
- * <p>The transaction lists them as long as that is short. It must fit into what Apache's servers and tools read, which is
- * {@code jute.maxbuffer}, and a session may own much more. Without a list every server removes what the session owns by its own index:
- * the form of ZooKeeper up to 3.5, which all versions understand. So the end stays one transaction, and a crash leaves no session
- * with a part of its ephemerals.
+ * <p>The transaction lists the znodes only if the list is short. Apache ZooKeeper's servers and tools cannot read a
+ * transaction larger than {@code jute.maxbuffer}, and a session can own far more than that. Without a list, each server
+ * finds the znodes in its own index. That is the format of ZooKeeper up to 3.5, which all versions understand. Closing
+ * a session is thus always one transaction, and a crash cannot leave only some of its znodes deleted.
  */
 public final class CloseSessionOperation implements WriteOperation<RequestBody> {
     private static final int LISTED_BYTES_MAX = 512 << 10;
-    /** What a character of a path can take. */
+    /** The maximum number of UTF-8 bytes per character of a path. */
     private static final int UTF_8_BYTES_MAX = 3;
 
     CloseSessionOperation() {}
@@ -38,7 +38,7 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
         return end(context.pending(), context.header().sessionId());
     }
 
-    /** The transaction that ends a session, for its client and for its expiry. */
+    /** Returns the transaction that ends a session, whether its client closed it or it expired. */
     public static Txn end(PendingTree pending, long sessionId) {
         List<String> paths = pending.ephemerals(sessionId);
         long bytes = 0;

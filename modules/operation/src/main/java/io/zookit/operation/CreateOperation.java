@@ -18,26 +18,31 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a znode: create, create2, createContainer and createTTL, which differ in their request and reply only. */
+/**
+ * The create, create2, createContainer and createTTL operations, which share their validation and differ mainly in
+ * their request and response formats.
+ */
 final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     private static final int NO_TTL = -1;
-    /** The digits of a sequential suffix: {@code %010d} of the parent's counter. */
+    /** The length of a sequential suffix, which is the parent's counter formatted with {@code %010d}. */
     private static final int SUFFIX_DIGITS = 10;
 
     private final OpCode code;
 
     /**
-     * @param code one of CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL
+     * Creates one variant of the operation.
+     *
+     * @param code CREATE, CREATE2, CREATE_CONTAINER or CREATE_TTL
      */
     CreateOperation(OpCode code) {
         this.code = code;
     }
 
     /**
-     * A wish for a znode.
+     * A create request.
      *
-     * @param flags the number of a {@link CreateMode}
-     * @param ttlMillis the time to live, -1 when the request has none
+     * @param flags the flag value of a {@link CreateMode}
+     * @param ttlMillis the TTL, or -1 if the request has none
      */
     record Create(@Nullable String path, byte @Nullable [] data, List<Acl> acl, int flags, long ttlMillis)
             implements CreateRequest {
@@ -62,11 +67,11 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     }
 
     /**
-     * The operation a request stands for as a part of a multi: there the mode decides, a time to live takes createTTL, and flags
-     * without a meaning make the multi unreadable (client protocol, multi).
+     * Returns the effective opcode of a create within a multi. There, the client protocol derives it from the create
+     * mode. A TTL mode requires createTTL, and with the other opcodes an unknown mode makes the multi malformed.
      *
-     * @return one of the four codes
-     * @throws WireFormatException when there is no such part
+     * @return one of the four create opcodes
+     * @throws WireFormatException if the flags are invalid for this opcode
      */
     OpCode codeAsPart(Create request) {
         CreateMode mode = CreateMode.ofFlag(request.flags());
@@ -92,7 +97,8 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
             return Rejection.of(modeError);
         }
         if (mode.isEphemeral() && !context.ephemerals()) {
-            // Its server should have made it known to us first; no server would know when to remove the znode.
+            // The session is local: its server should have upgraded it first. No server could tell when to delete the
+            // znode.
             return Rejection.of(ErrorCode.SESSION_EXPIRED);
         }
         String path = request.path();
@@ -151,7 +157,10 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
                 : byQuota;
     }
 
-    /** The kind of znode follows from the operation; a container flag on plain create makes no container. */
+    /**
+     * Returns the transaction type, which follows from the opcode: the container flag on a plain create does not create
+     * a container.
+     */
     private OpCode txnType(CreateMode mode) {
         return code == OpCode.CREATE_TTL && !mode.hasTtl() ? OpCode.CREATE2 : code;
     }
@@ -161,7 +170,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
             return ErrorCode.BAD_ARGUMENTS;
         }
         if (!mode.hasTtl()) {
-            // Any negative one means none (client protocol, createTTL).
+            // In the client protocol, any negative TTL means that there is none.
             return ttlMillis < 0 ? ErrorCode.OK : ErrorCode.BAD_ARGUMENTS;
         }
         if (!extendedTypes) {

@@ -1,7 +1,7 @@
 package io.zookit.operation;
 
-/** The request for a new znode, in any of its forms. */
+/** The body of a request of any of the create operations. */
 public interface CreateRequest extends RequestBody {
-    /** The number of a {@link io.zookit.model.CreateMode}, as the client has sent it: there may be no such mode. */
+    /** Returns the {@link io.zookit.model.CreateMode} flag value as the client sent it, which may be invalid. */
     int flags();
 }

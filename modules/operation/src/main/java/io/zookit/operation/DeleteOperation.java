@@ -11,10 +11,12 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes a childless znode. */
+/** The delete operation, which deletes a znode that has no children. */
 final class DeleteOperation implements WriteOperation<DeleteOperation.Delete> {
     /**
-     * @param version the version it must have, -1 for any
+     * A delete request.
+     *
+     * @param version the expected version, or -1 for any
      */
     record Delete(@Nullable String path, int version) implements RequestBody {}
 

@@ -8,7 +8,7 @@ import io.zookit.watch.WatcherType;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** The stat of a znode. A watch is set whether the znode exists or not. */
+/** The exists operation, which returns the stat of a znode. A requested watch is set even if the znode is absent. */
 final class ExistsOperation implements ReadOperation<PathRequest> {
     @Override
     public OpCode code() {

@@ -11,7 +11,7 @@ import io.zookit.wire.JuteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ACL of a znode. Clients that may not change it do not see the hashes of passwords. */
+/** The getACL operation. Digest password hashes are masked for clients without ADMIN permission. */
 final class GetAclOperation implements ReadOperation<PathRequest> {
     private static final String HIDDEN = "x";
 

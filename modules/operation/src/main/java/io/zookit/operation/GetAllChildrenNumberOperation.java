@@ -7,7 +7,7 @@ import io.zookit.tree.Znode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** How many znodes there are below a znode, at any depth. */
+/** The getAllChildrenNumber operation, which counts the descendants of a znode. */
 final class GetAllChildrenNumberOperation implements ReadOperation<PathRequest> {
     @Override
     public OpCode code() {
@@ -27,7 +27,7 @@ final class GetAllChildrenNumberOperation implements ReadOperation<PathRequest> 
         if (path == null || node == null || mayRead != ErrorCode.OK) {
             return mayRead;
         }
-        // The empty path stands above the root, which it counts too (client protocol: it always has).
+        // As in ZooKeeper, the empty path acts as the parent of the root, so the root is counted too.
         reply.writeInt(
                 path.isEmpty()
                         ? context.tree().descendantCount(ZnodePath.ROOT) + 1

@@ -14,16 +14,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Returns the events that a recursive watch would have sent to the client since a zxid. Combined with such a watch, it lets a client reconnect
- * without missing a change.
+ * Returns the events that a recursive watch would have sent to the client since a zxid. Combined with such a watch, it
+ * lets a client reconnect without missing a change.
  *
- * <p>The response holds the zxid after which this server can replay changes, the zxid up to which this response reaches, and the changes, each
- * as type, zxid and path. If it ends before the newest transaction, the client sends another request. It holds no changes if the requested zxid
- * is too old or is not part of this server's history ({@link ChangesRequest#UNKNOWN_HISTORY}). A server that lags cannot tell a committed zxid
- * from a foreign one, so a client that is ahead of its server sends a sync first.
+ * <p>The response holds the zxid after which this server can replay changes, the last zxid that this response covers,
+ * and the changes, each as type, zxid and path. If it ends before the newest transaction, the client sends another
+ * request. It holds no changes if the requested zxid is too old or is not part of this server's history
+ * ({@link ChangesRequest#UNKNOWN_HISTORY}). A lagging server cannot distinguish a committed zxid from a foreign one, so
+ * a client that is ahead of its server sends a sync first.
  */
 final class GetChangesOperation implements ReadOperation<GetChangesOperation.ChangesSince> {
-    /** So many are looked at for one answer, so that others have their turn; only a transaction with more changes is told as a whole. */
+    /**
+     * The maximum number of changes examined for one response, so that other requests are not delayed. The limit is
+     * exceeded only to complete a transaction.
+     */
     private static final int LOOKS_MAX = 4_000;
 
     private static final int PATH_CHARACTERS_MAX = 16 << 10;
@@ -72,7 +76,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         };
     }
 
-    /** What one answer tells. */
+    /** Collects the changes for one response. */
     private static final class Part {
         private final List<RecentChanges.Change> told = new ArrayList<>();
         private final String path;

@@ -7,12 +7,17 @@ import io.zookit.watch.WatcherType;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** The names of a znode's children, in no order: getChildren, and getChildren2 with the stat. */
+/**
+ * The getChildren and getChildren2 operations, which list the names of a znode's children in no particular order. The
+ * latter also returns the stat.
+ */
 final class GetChildrenOperation implements ReadOperation<PathRequest> {
 
     private final OpCode code;
 
     /**
+     * Creates one variant of the operation.
+     *
      * @param code GET_CHILDREN or GET_CHILDREN2
      */
     GetChildrenOperation(OpCode code) {

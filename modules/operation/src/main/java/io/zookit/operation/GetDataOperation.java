@@ -7,7 +7,7 @@ import io.zookit.watch.WatcherType;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** The data and stat of a znode. */
+/** The getData operation, which returns the data and stat of a znode. */
 final class GetDataOperation implements ReadOperation<PathRequest> {
     @Override
     public OpCode code() {

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The paths of the caller's own ephemerals that begin with a text. */
+/** The getEphemerals operation, which lists the caller's ephemeral znodes whose paths start with a prefix. */
 final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
 
     @Override
@@ -25,8 +25,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
     @Override
     public ErrorCode answer(NameRequest request, ReadContext context, JuteWriter reply) {
         String asked = request.path();
-        // Blanks (and whatever else trim takes) alone ask for all of them; before or after a text they are a part of
-        // it.
+        // A prefix that is empty or the root after trimming matches everything. Any other prefix is used untrimmed.
         String prefix = asked == null || isBlankOrRoot(asked.trim()) ? "" : asked;
         List<String> found = new ArrayList<>();
         for (String path : context.tree().ephemerals(context.caller().sessionId())) {

@@ -1,48 +1,48 @@
 package io.zookit.operation;
 
-/** The limits that clients can run into. What each did is counted and said by {@code LimitBites}. */
+/** The limits that clients can exceed. {@code LimitBites} counts and logs the violations. */
 public enum Limit {
-    /** Connections from one address. */
+    /** The number of connections from one address. */
     CONNECTIONS_PER_ADDRESS("connections_per_address_rejected", "maxClientCnxns"),
-    /** Connections in total. */
+    /** The total number of connections. */
     CONNECTIONS("connections_total_rejected", "maxCnxns"),
-    /** New sessions in a time. */
+    /** The rate of new sessions. */
     CONNECTION_RATE("connection_rate_rejected", "connection_throttle_tokens"),
     /** The length of a frame. */
     FRAME_BYTES("frames_too_long_rejected", "jute.maxbuffer"),
-    /** Requests taken in and not answered. */
+    /** The number of outstanding requests. */
     REQUESTS("request_throttle_wait_count", "globalOutstandingLimit"),
-    /** Bytes of large requests taken in and not answered. */
+    /** The total size of outstanding large requests. */
     LARGE_REQUEST_BYTES("large_requests_delayed", "largeRequestMaxBytes"),
-    /** Bytes of answers that clients have not taken. */
+    /** The total size of responses that clients have not read yet. */
     UNREAD_ANSWERS("large_answers_delayed", "limits.unreadAnswerBytes"),
-    /** How long a client may take none of them. */
+    /** The time for which a client may leave its responses unread. */
     SLOW_CLIENT("slow_clients_closed", "limits.unreadAnswerBytes"),
-    /** Bytes of one answer. */
+    /** The size of one response. */
     ANSWER_BYTES("answers_too_long_rejected", "limits.unreadAnswerBytes"),
-    /** How long a request may have waited when its turn comes. */
+    /** The time a request may wait before it is processed. */
     WAITING_TIME("throttled_ops", "throttled_op_wait_time"),
-    /** How long a client waits for an answer. */
+    /** The age after which a request is stale, because its client no longer waits for the response. */
     STALE("stale_requests_dropped", "request_throttle_drop_stale"),
-    /** Authentication before any other request. */
+    /** The requirement to authenticate before sending other requests. */
     PROOF("unauthenticated_requests_rejected", "enforce.auth.schemes"),
-    /** Watches of one connection. */
+    /** The number of watches of one connection. */
     WATCHES("watches_rejected", "limits.watchesPerConnection"),
-    /** Ephemeral znodes of one session. */
+    /** The number of ephemeral znodes of one session. */
     EPHEMERALS("ephemerals_rejected", "limits.ephemeralsPerSession"),
-    /** A quota that is only told about. */
+    /** A quota whose violations are only reported. */
     QUOTA("quota_exceeded_warnings", "enforceQuota"),
-    /** A quota that is kept. */
+    /** A quota that is enforced. */
     HARD_QUOTA("quota_exceeded_errors", "enforceQuota"),
-    /** Requests for a path and all below it. */
+    /** The request rate for a path and its descendants. */
     PATH_RATE("path_rate_rejected", "limits.path.N"),
-    /** The same where such a limit is only told about. */
+    /** The request rate for a path and its descendants, in report-only mode. */
     PATH_RATE_OBSERVED("path_rate_exceeded", "limits.path.N"),
-    /** Requests of a user. */
+    /** The request rate of a user. */
     USER_RATE("user_rate_rejected", "limits.user.N"),
-    /** The same where such a limit is only told about. */
+    /** The request rate of a user, in report-only mode. */
     USER_RATE_OBSERVED("user_rate_exceeded", "limits.user.N"),
-    /** Room on the disk of the log. */
+    /** The minimum free space on the disk of the transaction log. */
     FREE_SPACE("low_space_writes_rejected", "limits.freeSpaceFloorBytes");
 
     private final String counter;
@@ -53,12 +53,12 @@ public enum Limit {
         this.key = key;
     }
 
-    /** Whether it only makes clients wait, which is what it is for and no reason to warn. */
+    /** Returns whether the limit only applies backpressure, which is normal operation and not logged as a warning. */
     public boolean onlyDelays() {
         return this == REQUESTS || this == LARGE_REQUEST_BYTES || this == UNREAD_ANSWERS;
     }
 
-    /** The one that counts for it while a limit is only told about. */
+    /** Returns the limit under which violations are counted in report-only mode. */
     public Limit observed() {
         return switch (this) {
             case PATH_RATE -> PATH_RATE_OBSERVED;
@@ -68,12 +68,12 @@ public enum Limit {
         };
     }
 
-    /** The name under which monitoring finds how often it bit. */
+    /** Returns the name of the metric that counts the violations. */
     public String counter() {
         return counter;
     }
 
-    /** The configuration key that sets it. */
+    /** Returns the configuration key that sets the limit. */
     public String key() {
         return key;
     }

@@ -2,14 +2,14 @@ package io.zookit.operation;
 
 import java.util.function.Supplier;
 
-/** Hears of the limits that clients run into. */
+/** A listener for limit violations. */
 @FunctionalInterface
 public interface LimitListener {
     /**
-     * A limit bit. Any thread.
+     * Reports a limit violation. May be called from any thread.
      *
-     * @param limit which
-     * @param what says which client did what, and the result; may or may not be asked for
+     * @param limit the exceeded limit
+     * @param what supplies a message that names the client, its action and the result; it may never be evaluated
      */
     void bit(Limit limit, Supplier<String> what);
 }

@@ -3,13 +3,13 @@ package io.zookit.operation;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 
-/** Knows what a client's request for other members of the ensemble comes to. Asked by the owner of the state. */
+/** Validates a reconfiguration request and computes the new membership. Called on the state thread. */
 @FunctionalInterface
 public interface MemberChange {
     /**
-     * What becomes of it.
+     * Returns the new membership, or the reason for refusing the request.
      *
-     * @param zxid of the transaction that would carry it
+     * @param zxid the zxid of the transaction that would carry the change
      */
     MembershipAnswer answer(MembershipRequest request, long zxid);
 }

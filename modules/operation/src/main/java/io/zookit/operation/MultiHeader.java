@@ -6,27 +6,27 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
 /**
- * What stands before each part of a multi or multiRead, in requests and replies, and after the last (client protocol, record
- * MultiHeader).
+ * The protocol's MultiHeader record. In both requests and responses, it precedes each part of a multi or multiRead and
+ * follows the last one.
  *
- * @param type the number of the part's operation, or of {@link OpCode#ERROR}
- * @param done whether no part follows
- * @param error the part's error in a reply, -1 where it means nothing
+ * @param type the opcode of the part, or that of {@link OpCode#ERROR}
+ * @param done whether this header ends the list
+ * @param error the part's error code in a response; -1 where it is unused
  */
 record MultiHeader(int type, boolean done, int error) {
-    /** No part follows. */
+    /** The header that ends the list of parts. */
     static final MultiHeader END = new MultiHeader(OpCode.ERROR.code(), true, -1);
 
     static MultiHeader read(JuteReader body) {
         return new MultiHeader(body.readInt(), body.readBoolean(), body.readInt());
     }
 
-    /** The header of a part that succeeded. */
+    /** Returns the header of a successful part. */
     static MultiHeader result(OpCode type) {
         return new MultiHeader(type.code(), false, ErrorCode.OK.code());
     }
 
-    /** Writes the whole result of a part that failed. */
+    /** Writes the header and body of a failed part. */
     static void writeError(JuteWriter reply, ErrorCode error) {
         new MultiHeader(OpCode.ERROR.code(), false, error.code()).write(reply);
         reply.writeInt(error.code());

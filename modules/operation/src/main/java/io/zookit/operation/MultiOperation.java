@@ -13,22 +13,25 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Several writes under one zxid, all or nothing.
+ * The multi operation, which applies several writes atomically under one zxid.
  *
- * <p>A failed multi is answered with error 0 in the reply header; its results tell: 0 for the parts before the failing one, its
- * own code, and RUNTIME_INCONSISTENCY for the parts after it (client protocol, multi).
+ * <p>As the client protocol specifies, the response header of a failed multi has error 0, and the results carry the
+ * errors: 0 for the parts before the failed one, that part's own code, and RUNTIME_INCONSISTENCY for the parts after
+ * it.
  */
 final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
     private final Map<OpCode, WriteOperation<?>> parts;
 
     /**
-     * @param parts the operations that may be part of a multi
+     * Creates the operation.
+     *
+     * @param parts the operations that are allowed within a multi
      */
     MultiOperation(Map<OpCode, WriteOperation<?>> parts) {
         this.parts = Map.copyOf(parts);
     }
 
-    /** The parts in order. */
+    /** A multi request, with its parts in order. */
     record Multi(List<Part<?>> parts) implements RequestBody {
         @Override
         public List<RequestBody> requests() {
@@ -36,7 +39,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         }
     }
 
-    /** One part: an operation with its request. */
+    /** One part of a multi: an operation with its request. */
     record Part<R extends RequestBody>(WriteOperation<R> operation, R request) {
         static <R extends RequestBody> Part<R> read(WriteOperation<R> operation, JuteReader body) {
             return new Part<>(operation, operation.decode(body));
@@ -95,7 +98,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         for (Part<?> part : request.parts()) {
             Txn txn = failed ? Rejection.of(ErrorCode.RUNTIME_INCONSISTENCY) : part.prepare(context);
             if (Rejection.isOf(ErrorCode.MARSHALLING_ERROR, txn)) {
-                // What cannot be read is not an error of one part.
+                // A malformed part fails the whole request, not just that part.
                 context.pending().rollback(before);
                 return txn;
             }
@@ -125,7 +128,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         return request.parts().stream().anyMatch(Part::makesEphemeral);
     }
 
-    /** The first part that would make an ephemeral has failed. */
+    /** Returns a response in which the first part that creates an ephemeral znode fails with the given error. */
     @Override
     public Refusal refusal(Multi request, ErrorCode reason) {
         return Refusal.inBody(code(), reply -> {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Several reads at once; each succeeds or fails alone, and none sets a watch. */
+/** The multiRead operation. Each read succeeds or fails independently, and none sets a watch. */
 final class MultiReadOperation implements ReadOperation<MultiReadOperation.MultiRead> {
     private final Map<OpCode, ReadOperation<PathRequest>> parts = Map.of(
             OpCode.GET_DATA,
@@ -24,7 +24,7 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
         }
     }
 
-    /** One part: an operation with its request. */
+    /** One part of a multiRead: an operation with its request. */
     record Part(ReadOperation<PathRequest> operation, PathRequest request) {}
 
     @Override

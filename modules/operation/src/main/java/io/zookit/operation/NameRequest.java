@@ -4,9 +4,9 @@ import io.zookit.wire.JuteReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that names a path at which nothing need be.
+ * A request with a path at which no znode need exist.
  *
- * @param path what the client sent
+ * @param path the path as the client sent it
  */
 record NameRequest(@Nullable String path) implements RequestBody {
     static NameRequest read(JuteReader body) {

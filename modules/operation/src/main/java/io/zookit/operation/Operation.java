@@ -4,19 +4,19 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
 
 /**
- * One operation of the client protocol. Stateless: the same object serves all connections and threads.
+ * An operation of the client protocol. Implementations are stateless; one instance serves all connections and threads.
  *
- * @param <R> its decoded request
+ * @param <R> the type of the decoded request
  */
 public sealed interface Operation<R extends RequestBody> permits ReadOperation, WriteOperation {
-    /** Its number and name. */
+    /** Returns the opcode. */
     OpCode code();
 
     /**
      * Decodes the body of a request. Runs on a transport thread.
      *
-     * @param body at the first byte after the request header; bytes left over are ignored
-     * @throws io.zookit.wire.WireFormatException when the body has another form; the client gets MARSHALLING_ERROR
+     * @param body a reader positioned after the request header; trailing bytes are ignored
+     * @throws io.zookit.wire.WireFormatException if the body is malformed; the client receives MARSHALLING_ERROR
      */
     R decode(JuteReader body);
 }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All operations this server answers, by number. A number that is not here is answered with UNIMPLEMENTED. */
+/** The registry of supported operations, by opcode. Requests with other opcodes fail with UNIMPLEMENTED. */
 public final class Operations {
     private final Map<OpCode, Operation<?>> byCode = new EnumMap<>(OpCode.class);
     private final Operation<?> changes = new GetChangesOperation();
 
-    /** The operations of the client protocol. */
+    /** Registers the operations of the client protocol. */
     public Operations() {
         Map<OpCode, WriteOperation<?>> partsOfMulti = new EnumMap<>(OpCode.class);
         List<WriteOperation<?>> writes = List.of(
@@ -63,9 +63,9 @@ public final class Operations {
     }
 
     /**
-     * The operation of a number.
+     * Looks up an operation by its numeric opcode.
      *
-     * @return {@code null} when this server does not answer it
+     * @return the operation, or {@code null} if it is not supported
      */
     public @Nullable Operation<?> find(int code) {
         if (code == ChangesRequest.NUMBER) {

@@ -4,10 +4,10 @@ import io.zookit.wire.JuteReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request of most reads: a path, and whether to watch it.
+ * The request of most reads: a path and a watch flag.
  *
- * @param path what the client sent; only compared with existing znodes, so that any text is harmless
- * @param watch whether the client wants to know of the next change
+ * @param path the path as the client sent it; it is only used for lookups, so it needs no validation
+ * @param watch whether to set a one-shot watch
  */
 record PathRequest(@Nullable String path, boolean watch) implements RequestBody {
     @Override
@@ -15,12 +15,12 @@ record PathRequest(@Nullable String path, boolean watch) implements RequestBody 
         return path;
     }
 
-    /** A request with a watch flag. */
+    /** Decodes a path followed by a watch flag. */
     static PathRequest readWithWatch(JuteReader body) {
         return new PathRequest(body.readString(), body.readBoolean());
     }
 
-    /** A request of a path alone. */
+    /** Decodes a path without a watch flag. */
     static PathRequest read(JuteReader body) {
         return new PathRequest(body.readString(), false);
     }

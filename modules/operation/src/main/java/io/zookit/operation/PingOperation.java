@@ -5,7 +5,7 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** Says that the client is alive. */
+/** The ping operation, which keeps a session alive. */
 final class PingOperation implements ReadOperation<RequestBody> {
     @Override
     public OpCode code() {

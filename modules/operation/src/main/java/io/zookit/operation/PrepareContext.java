@@ -7,16 +7,16 @@ import io.zookit.tree.PendingTree;
 import java.util.List;
 
 /**
- * What preparing a write may look at.
+ * The inputs for preparing a write.
  *
- * @param header of the transaction to be: session, number, zxid, time
- * @param pending the state after all transactions proposed so far
- * @param access decides what the client may do
- * @param identities the identities of the client; empty when the server itself asks
- * @param ephemerals whether the session can own ephemerals: all servers know it
- * @param extendedTypes whether TTL znodes are switched on
- * @param members knows whether the ensemble can have other members
- * @param limits how much one client may have
+ * @param header the header of the future transaction: session ID, xid, zxid and time
+ * @param pending the tree after all transactions proposed so far
+ * @param access checks the client's permissions
+ * @param identities the client's identities; empty for a request of the server itself
+ * @param ephemerals whether the session is global and can therefore own ephemeral znodes
+ * @param extendedTypes whether TTL znodes are enabled
+ * @param members validates reconfiguration requests
+ * @param limits the per-client limits and quota enforcement
  */
 public record PrepareContext(
         TxnHeader header,
@@ -27,7 +27,7 @@ public record PrepareContext(
         boolean extendedTypes,
         MemberChange members,
         RequestLimits limits) {
-    /** Whether the client may do something to a znode with this ACL. */
+    /** Returns whether an ACL grants a permission to the client. */
     boolean allows(List<Acl> acl, int permission) {
         return access.allows(acl, permission, identities);
     }

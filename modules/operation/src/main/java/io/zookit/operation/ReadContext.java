@@ -10,26 +10,26 @@ import io.zookit.watch.WatcherType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a read may look at.
+ * The inputs for serving a read.
  *
- * @param tree the committed state
- * @param watches all watches
- * @param access decides what the client may do
+ * @param tree the committed tree
+ * @param watches the server's watch table
+ * @param access checks the client's permissions
  * @param caller the client
- * @param limits how much one client may have
+ * @param limits the per-client limits
  */
 public record ReadContext(
         DataTree tree, WatchTable<Caller> watches, AccessControl access, Caller caller, RequestLimits limits) {
     /**
-     * The znode at a path, {@code null} when there is none or the client named none. The empty path reads the root (client protocol:
-     * it always has); writes refuse it.
+     * Returns the znode at a path, or {@code null} if it does not exist or the path is null. As in ZooKeeper, reads
+     * treat the empty path as the root; writes reject it.
      */
     @Nullable
     Znode find(@Nullable String path) {
         return path == null ? null : tree.find(path.isEmpty() ? ZnodePath.ROOT : path);
     }
 
-    /** Sets a one-shot watch for the caller if it asks for one: OK, or why not. */
+    /** Sets a one-shot watch if the caller requested one. Returns OK or the error code. */
     ErrorCode watch(boolean wished, String path, WatcherType type) {
         if (!wished) {
             return ErrorCode.OK;
@@ -46,10 +46,10 @@ public record ReadContext(
     }
 
     /**
-     * Whether the caller may read a znode: OK, or why not.
+     * Checks that a znode exists and that the caller may read it. Returns OK or the error code.
      *
-     * @param path what the client named
-     * @param node what {@link #find} found there
+     * @param path the requested path
+     * @param node the result of {@link #find} for that path
      */
     ErrorCode mayRead(@Nullable String path, @Nullable Znode node) {
         if (node == null) {

@@ -4,41 +4,42 @@ import io.zookit.model.ErrorCode;
 import io.zookit.wire.JuteWriter;
 
 /**
- * An operation that becomes no transaction and is answered from the local state. It changes no znode, and at most the watches of the client.
+ * An operation that is served from the local state, without a transaction. It changes no znode, but may change the
+ * client's watches.
  *
- * @param <R> its decoded request
+ * @param <R> the type of the decoded request
  */
 public non-sealed interface ReadOperation<R extends RequestBody> extends Operation<R> {
     /**
-     * Answers a request. Runs under the ownership of the state, and only when every earlier write of the same session has been
-     * applied.
+     * Serves a request. Runs on the state thread, after all earlier writes of the same session have been applied.
      *
-     * @param reply takes the body of the reply; what is written to it counts only when the result is OK
-     * @return OK, or why not
+     * @param reply receives the response body, which is discarded unless the result is OK
+     * @return OK or the error code
      */
     ErrorCode answer(R request, ReadContext context, JuteWriter reply);
 
-    /** Whether only a server that orders writes can answer, or its leader for it. */
+    /** Returns whether the operation needs a server that orders writes: a standalone server or a leader. */
     default boolean needsLeader() {
         return false;
     }
 
     /**
-     * The zxid in the header of the reply.
+     * Returns the zxid for the response header.
      *
-     * @param appliedZxid how far the state is
+     * @param appliedZxid the zxid of the last applied transaction
      */
     default long replyZxid(long appliedZxid) {
         return appliedZxid;
     }
 
-    /** Whether the connection is closed after the answer. */
+    /** Returns whether the connection is closed after the response. */
     default boolean endsConnection() {
         return false;
     }
 
     /**
-     * About how many bytes the answer would have now, 0 when it is always short. Runs under the ownership of the state.
+     * Returns the approximate size that the response would have now, or 0 if it is always small. Runs on the state
+     * thread.
      */
     default long answerBytes(R request, ReadContext context) {
         return 0;

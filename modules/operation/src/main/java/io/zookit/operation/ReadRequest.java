@@ -6,9 +6,9 @@ import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that changes nothing.
+ * A request that is served without a transaction.
  *
- * @param <B> its body
+ * @param <B> the type of the body
  */
 public final class ReadRequest<B extends RequestBody> extends Request {
     private final ReadOperation<B> operation;
@@ -41,26 +41,26 @@ public final class ReadRequest<B extends RequestBody> extends Request {
         return operation.needsLeader();
     }
 
-    /** Answers it by {@link ReadOperation#answer}. */
+    /** Serves the request with {@link ReadOperation#answer}. */
     public ErrorCode answer(ReadContext context, JuteWriter reply) {
         return body == null ? ErrorCode.MARSHALLING_ERROR : operation.answer(body, context, reply);
     }
 
-    /** About how many bytes the answer would have now, 0 when it is always short. */
+    /** Returns the approximate size that the response would have now, or 0 if it is always small. */
     public long answerBytes(ReadContext context) {
         return body == null ? 0 : operation.answerBytes(body, context);
     }
 
     /**
-     * The zxid in the header of the reply.
+     * Returns the zxid for the response header.
      *
-     * @param appliedZxid how far the state is
+     * @param appliedZxid the zxid of the last applied transaction
      */
     public long replyZxid(long appliedZxid) {
         return operation.replyZxid(appliedZxid);
     }
 
-    /** Whether the connection is closed after the answer. */
+    /** Returns whether the connection is closed after the response. */
     public boolean endsConnection() {
         return operation.endsConnection();
     }

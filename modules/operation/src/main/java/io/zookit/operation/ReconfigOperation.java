@@ -15,12 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Changes the members of an ensemble: its transaction writes {@code /zookeeper/config}, and the consensus goes by it. Whether the
- * client may is asked last, as clients expect.
+ * The reconfig operation, which changes the membership of an ensemble. Its transaction writes
+ * {@code /zookeeper/config}, and the consensus adopts that configuration. Permission is checked last, because clients
+ * expect errors in that order.
  */
 final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconfig> {
     /**
-     * @param wish what is asked for
+     * A reconfig request.
+     *
+     * @param wish the requested membership change
      */
     record Reconfig(MembershipRequest wish) implements RequestBody {}
 
@@ -58,7 +61,7 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
         throw new IllegalStateException("the reply to a reconfiguration repeats what was written");
     }
 
-    /** The same as for reading the znode. */
+    /** Writes the same response as a getData of the config znode. */
     @Override
     public void writeReply(Txn txn, Outcome outcome, JuteWriter reply) {
         reply.writeBuffer(((Txn.SetData) txn).data());

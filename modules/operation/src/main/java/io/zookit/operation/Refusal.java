@@ -7,8 +7,8 @@ import io.zookit.wire.JuteWriter;
 import java.util.function.Consumer;
 
 /**
- * Stands in for an operation that is not carried out at all: it changes nothing, takes its turn among the replies of its
- * connection, and answers with an error.
+ * A placeholder for a request that is refused without being executed. It changes nothing and returns an error, in order
+ * with the other responses of its connection.
  */
 public final class Refusal implements ReadOperation<RequestBody> {
     private final OpCode code;
@@ -17,10 +17,10 @@ public final class Refusal implements ReadOperation<RequestBody> {
     private final boolean closes;
 
     /**
-     * An error in the header of the reply.
+     * Creates a refusal with an error in the response header.
      *
-     * @param code what was asked for
-     * @param error why it is not done
+     * @param code the opcode of the refused request
+     * @param error the reason for the refusal
      */
     public Refusal(OpCode code, ErrorCode error) {
         this(code, error, reply -> {}, false);
@@ -33,12 +33,15 @@ public final class Refusal implements ReadOperation<RequestBody> {
         this.closes = closes;
     }
 
-    /** An error in the body of the reply, of an operation that has them there. */
+    /** Returns a refusal for an operation that reports errors in the response body. */
     static Refusal inBody(OpCode code, Consumer<JuteWriter> body) {
         return new Refusal(code, ErrorCode.OK, body, false);
     }
 
-    /** An error in the header of the reply, after which the connection is closed, so that the client goes to another server. */
+    /**
+     * Returns a refusal with an error in the response header that also closes the connection, so that the client moves
+     * to another server.
+     */
     public static Refusal andClose(OpCode code, ErrorCode error) {
         return new Refusal(code, error, reply -> {}, true);
     }

@@ -3,7 +3,7 @@ package io.zookit.operation;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 
-/** Turns an error code into the transaction of a rejected write. */
+/** Converts an error code into the transaction of a rejected write. */
 final class Rejection {
     private Rejection() {}
 

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a client, from DECODE to its reply: the operation together with the body that this operation has decoded, and how the request
- * came.
+ * A client request from the DECODE stage until its response: the operation, its decoded body, and details of its
+ * arrival.
  */
 public abstract sealed class Request permits ReadRequest, WriteRequest {
     private final int xid;
@@ -19,7 +19,9 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
     private final byte @Nullable [] undecoded;
 
     /**
-     * @param undecoded the body as it came, if another server is to decide the request
+     * Creates a request.
+     *
+     * @param undecoded the raw body, if the request is forwarded to the leader
      */
     Request(int xid, long receivedNanos, int frameBytes, byte @Nullable [] undecoded) {
         this.xid = xid;
@@ -31,10 +33,10 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
     /**
      * Decodes a request.
      *
-     * @param xid the client's number
-     * @param bytes begins after the request header
-     * @param receivedNanos when it was read
-     * @param forwarded whether another server is to decide it, which needs the bytes
+     * @param xid the client's request ID
+     * @param bytes the body, positioned after the request header
+     * @param receivedNanos the time at which the request was read
+     * @param forwarded whether the request may be forwarded to the leader, which needs the raw bytes
      */
     public static Request decode(
             Operation<?> operation, int xid, ByteBuffer bytes, long receivedNanos, boolean forwarded) {
@@ -72,55 +74,56 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
         return copy;
     }
 
-    /** A request whose operation this server does not know. */
+    /** Returns a request for an unsupported opcode. */
     public static Request unknown(int xid, long receivedNanos) {
         return new ReadRequest<>(UnknownOperation.INSTANCE, RequestBody.EMPTY, xid, receivedNanos, 0, null);
     }
 
     /**
-     * A step of SASL that AUTHENTICATE has taken: only the answer is left to be given in its turn.
+     * Returns a request for a SASL step that the AUTHENTICATE stage has already processed. Only the response remains to
+     * be sent, in request order.
      *
-     * @param token what the client is sent
+     * @param token the token to send to the client
      */
     public static Request sasl(int xid, byte @Nullable [] token, long receivedNanos) {
         return new ReadRequest<>(new SaslOperation(), new SaslToken(token), xid, receivedNanos, 0, null);
     }
 
-    /** The same request, to be answered by a refusal. */
+    /** Returns a replacement for this request that responds with the given refusal. */
     public final Request refused(Refusal refusal) {
         return new ReadRequest<>(refusal, RequestBody.EMPTY, xid, receivedNanos, frameBytes, null);
     }
 
-    /** The same request, to be answered by an error. */
+    /** Returns a replacement for this request that responds with the given error. */
     public final Request refused(ErrorCode error) {
         return refused(new Refusal(code(), error));
     }
 
-    /** What it asks for. */
+    /** Returns the opcode. */
     public abstract OpCode code();
 
-    /** The decoded body; {@code null} when it has another form than its operation wants. */
+    /** Returns the decoded body, or {@code null} if the body was malformed. */
     public abstract @Nullable RequestBody body();
 
-    /** Whether only a server that orders writes can answer it. */
+    /** Returns whether the request needs a server that orders writes: a standalone server or a leader. */
     public abstract boolean needsLeader();
 
-    /** The client's number for it. */
+    /** Returns the request ID that the client assigned. */
     public final int xid() {
         return xid;
     }
 
-    /** When it was read, by the monotonic clock. */
+    /** Returns the time at which the request was read, on the monotonic clock. */
     public final long receivedNanos() {
         return receivedNanos;
     }
 
-    /** How many bytes its body came in. */
+    /** Returns the encoded size of the body. */
     public final int frameBytes() {
         return frameBytes;
     }
 
-    /** The body as it came, if another server is to decide the request; {@code null} otherwise. */
+    /** Returns the raw body if the request is to be forwarded to the leader, and {@code null} otherwise. */
     public final byte @Nullable [] undecoded() {
         return undecoded;
     }

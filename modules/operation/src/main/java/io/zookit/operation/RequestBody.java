@@ -3,22 +3,25 @@ package io.zookit.operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The decoded body of a request. Each operation has its own kind. */
+/** The decoded body of a request. The concrete type depends on the operation. */
 public interface RequestBody {
-    /** The body of requests that have none. */
+    /** The body of a request without fields. */
     RequestBody EMPTY = new RequestBody() {};
 
-    /** The path it names, which may be any text; {@code null} for a request that names none, or several. */
+    /** Returns the requested path, which is not validated, or {@code null} if the request has no path or several. */
     default @Nullable String path() {
         return null;
     }
 
-    /** The requests that it consists of; none for most. */
+    /** Returns the parts of a multi or multiRead, or an empty list for other requests. */
     default List<RequestBody> requests() {
         return List.of();
     }
 
-    /** The one znode that is there when the request succeeds; {@code null} for a request that tells of none, or of several. */
+    /**
+     * Returns the path of the one znode that a successful read has found, or {@code null} if the request does not read
+     * exactly one znode.
+     */
     default @Nullable String znode() {
         return null;
     }

@@ -8,18 +8,21 @@ import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
 
 /**
- * What one client may have, and the error for more: {@link ErrorCode#QUOTA_EXCEEDED}. Runs on the owner of the
- * state.
+ * Enforces per-client limits and quotas; a violation fails with {@link ErrorCode#QUOTA_EXCEEDED}. Used on the state
+ * thread.
  *
- * @param watchesPerConnection watches of one connection, 0 for any number
- * @param ephemeralsPerSession ephemeral znodes of one session, 0 for any number
- * @param enforceQuota whether a write above a hard quota fails
- * @param listener hears of each limit that bites
+ * @param watchesPerConnection the maximum number of watches per connection; 0 for no limit
+ * @param ephemeralsPerSession the maximum number of ephemeral znodes per session; 0 for no limit
+ * @param enforceQuota whether a write that exceeds a hard quota fails
+ * @param listener is notified of each violation
  */
 public record RequestLimits(
         int watchesPerConnection, int ephemeralsPerSession, boolean enforceQuota, LimitListener listener) {
 
-    /** Whether a client may set a watch, which it always may again: OK, or why not. */
+    /**
+     * Checks whether a client may set a watch. Setting an existing watch is always allowed. Returns OK or the error
+     * code.
+     */
     ErrorCode mayWatch(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
         boolean fits = watchesPerConnection == 0
                 || watches.watchCount(caller) < watchesPerConnection
@@ -28,8 +31,8 @@ public record RequestLimits(
     }
 
     /**
-     * The same for a watch that a client had on another connection. All that it had there fit here as well, in any order: the last one may have been
-     * persistent, which counts twice.
+     * Checks whether a client may restore a watch from an earlier connection. All watches that fit there must fit here,
+     * in any order. The last one may have been persistent, which counts twice, so the limit may be exceeded by one.
      */
     ErrorCode mayWatchAgain(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
         long has = watches.watchCount(caller);
@@ -47,7 +50,7 @@ public record RequestLimits(
         return ErrorCode.QUOTA_EXCEEDED;
     }
 
-    /** Whether a session may own one more ephemeral znode: OK, or why not. */
+    /** Checks whether a session may own one more ephemeral znode. Returns OK or the error code. */
     ErrorCode mayOwnOneMore(PendingTree pending, long sessionId) {
         if (ephemeralsPerSession == 0 || pending.ephemeralCount(sessionId) < ephemeralsPerSession) {
             return ErrorCode.OK;
@@ -60,11 +63,12 @@ public record RequestLimits(
     }
 
     /**
-     * Whether the quota of a znode allows a change: OK, or why not. A soft limit only warns, and so does a hard one that is not
-     * enforced; where both are set, only the hard one is looked at.
+     * Checks a change against the quota that covers a znode, and returns OK or the error code. Exceeding a soft limit
+     * only logs a warning, as does exceeding a hard limit that is not enforced. If both are set, only the hard limit is
+     * checked.
      *
-     * @param countAdded znodes more, 0 or 1
-     * @param bytesAdded bytes of data more or, if negative, less
+     * @param countAdded the number of znodes added, 0 or 1
+     * @param bytesAdded the change in data size, which may be negative
      */
     ErrorCode quota(PendingTree pending, String path, int countAdded, long bytesAdded) {
         QuotaUse use = pending.quota(path);

@@ -21,15 +21,16 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link RestorePaths}. A part that names a reserved path is replaced when it is decoded, so that limits and the audit log see
- * the znode that it really accesses. The resulting transactions are standard ones, which Apache ZooKeeper can apply and replay.
+ * Implements {@link RestorePaths}. A part that names a reserved path is replaced when it is decoded, so that limits and
+ * the audit log apply to the znode that it really accesses. The resulting transactions are standard ones, which Apache
+ * ZooKeeper can apply and replay.
  */
 final class RestoreExtension {
     private static final int ANY_VERSION = -1;
 
     private RestoreExtension() {}
 
-    /** Returns the part that a decoded part of a multiRead stands for. */
+    /** Returns the replacement for a decoded part of a multiRead, or the part itself if its path is not reserved. */
     static MultiReadOperation.Part resolve(MultiReadOperation.Part part) {
         String path = below(RestorePaths.RAW, part.request().path());
         return path == null || part.operation().code() != OpCode.GET_DATA
@@ -37,7 +38,7 @@ final class RestoreExtension {
                 : new MultiReadOperation.Part(new RawRead(part.operation()), new PathRequest(path, false));
     }
 
-    /** Returns the part that a decoded part of a multi stands for. */
+    /** Returns the replacement for a decoded part of a multi, or the part itself if its path is not reserved. */
     static MultiOperation.Part<?> resolve(MultiOperation.Part<?> part) {
         if (part.request() instanceof SetData set && part.operation() instanceof SetDataOperation operation) {
             String path = below(RestorePaths.VERSION, set.path());
@@ -131,7 +132,10 @@ final class RestoreExtension {
         return new Txn.Check(RestorePaths.EPOCH, wanted);
     }
 
-    /** The root is open to everyone by default, so its ACL suffices only while an election cannot disturb an application. */
+    /**
+     * Returns whether the client may raise the epoch, which forces an election. The root is open to everyone by
+     * default, so its ACL suffices only while the tree has no application data.
+     */
     private static boolean mayRaiseEpoch(PrepareContext context) {
         PendingZnode config = context.pending().find(ZnodePath.CONFIG);
         if (config != null && context.allows(config.acl(), Permissions.WRITE)) {
@@ -180,7 +184,7 @@ final class RestoreExtension {
         }
     }
 
-    /** A getData whose stat has the stored owner. */
+    /** A getData whose stat contains the raw ephemeral owner value. */
     private record RawRead(ReadOperation<PathRequest> standard) implements ReadOperation<PathRequest> {
         @Override
         public OpCode code() {

@@ -6,8 +6,8 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
 /**
- * The reply to a step of SASL. AUTHENTICATE has taken the step where there is a scheme for it; a server without one answers with no
- * token and no error, and the client goes on without SASL.
+ * Writes the response to a SASL step, which the AUTHENTICATE stage has already processed. A server without a SASL
+ * scheme responds with no token and no error, and the client continues without SASL.
  */
 final class SaslOperation implements ReadOperation<SaslToken> {
     @Override
@@ -21,7 +21,7 @@ final class SaslOperation implements ReadOperation<SaslToken> {
         return new SaslToken(null);
     }
 
-    /** The reply says nothing about the state (client protocol, sasl). */
+    /** Returns 0, because the client protocol's SASL response carries no zxid. */
     @Override
     public long replyZxid(long appliedZxid) {
         return 0;

@@ -3,8 +3,8 @@ package io.zookit.operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client gets for a step of SASL.
+ * The server's response to a SASL step.
  *
- * @param token the next challenge or the server's last word; {@code null} for none
+ * @param token the next challenge or the server's final message; {@code null} if there is none
  */
 public record SaslToken(byte @Nullable [] token) implements RequestBody {}

@@ -13,10 +13,12 @@ import io.zookit.wire.JuteWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the ACL of a znode. */
+/** The setACL operation, which replaces the ACL of a znode. */
 final class SetAclOperation implements WriteOperation<SetAclOperation.SetAcl> {
     /**
-     * @param aversion the ACL version it must have, -1 for any
+     * A setACL request.
+     *
+     * @param aversion the expected ACL version, or -1 for any
      */
     record SetAcl(@Nullable String path, List<Acl> acl, int aversion) implements AclRequest {}
 

@@ -11,10 +11,12 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the data of a znode. */
+/** The setData operation, which replaces the data of a znode. */
 final class SetDataOperation implements WriteOperation<SetDataOperation.SetData> {
     /**
-     * @param version the version it must have, -1 for any
+     * A setData request.
+     *
+     * @param version the expected version, or -1 for any
      */
     record SetData(@Nullable String path, byte @Nullable [] data, int version) implements RequestBody {}
 

@@ -22,7 +22,9 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
     private static final int SMALLEST_PATH_BYTES = 4;
 
     /**
-     * @param relativeZxid the newest zxid the client saw
+     * A setWatches or setWatches2 request.
+     *
+     * @param relativeZxid the last zxid that the client has seen
      */
     record SetWatches(
             long relativeZxid,
@@ -36,7 +38,9 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
     private final OpCode code;
 
     /**
-     * @param code SET_WATCHES, or SET_WATCHES2 which also names persistent watches
+     * Creates one variant of the operation.
+     *
+     * @param code SET_WATCHES, or SET_WATCHES2, which also carries persistent watches
      */
     SetWatchesOperation(OpCode code) {
         this.code = code;
@@ -59,7 +63,7 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
                 withPersistent ? paths(body) : List.of());
     }
 
-    /** A list that may be empty, but has to be there. */
+    /** Reads a list of paths, which may be empty but not null. */
     private static List<String> paths(JuteReader body) {
         int count = body.readVectorCount(SMALLEST_PATH_BYTES);
         if (count < 0) {
@@ -83,7 +87,7 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
         return allSet ? ErrorCode.OK : ErrorCode.QUOTA_EXCEEDED;
     }
 
-    /** False when the client has as many watches as it may have before all are set. */
+    /** Restores the watches of one kind. Returns false if the watch limit is reached before all are set. */
     private static boolean setAgain(WatchCatchUp kind, List<String> paths, long since, ReadContext context) {
         for (String path : paths) {
             Znode node = context.find(path);

@@ -5,7 +5,7 @@ import io.zookit.model.Stat;
 import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteWriter;
 
-/** The reply that consists of the znode's stat after the change. */
+/** Writes a response that consists of the znode's stat after the change. */
 final class StatReply {
     private StatReply() {}
 

@@ -6,8 +6,8 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
 /**
- * Answers once everything proposed before it has been applied, so that a read after it sees at least that. The waiting is done
- * by the pipeline; the answer is the path.
+ * The sync operation. It responds after all previously proposed transactions have been applied, so that a subsequent
+ * read sees them. The pipeline does the waiting; the response only echoes the path.
  */
 final class SyncOperation implements ReadOperation<NameRequest> {
     @Override

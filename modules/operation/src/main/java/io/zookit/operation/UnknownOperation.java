@@ -5,7 +5,7 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** Stands for every operation that this server does not know. The client is told so, and its connection is closed. */
+/** Handles every unsupported opcode: responds with UNIMPLEMENTED and closes the connection. */
 enum UnknownOperation implements ReadOperation<RequestBody> {
     INSTANCE;
 

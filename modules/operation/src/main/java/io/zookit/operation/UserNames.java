@@ -4,10 +4,13 @@ import io.zookit.model.Id;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The users that a client is, as people know them: {@code digest:bob}. Its address is none. Any thread. */
+/**
+ * Formats a client's identities as user names, such as {@code digest:bob}. An IP address does not count as a user.
+ * Thread-safe.
+ */
 public final class UserNames {
     private static final String ADDRESSES = "ip";
-    /** What a client is that has proved nothing. */
+    /** The user name of an unauthenticated client. */
     public static final String ANYONE = "world:anyone";
 
     private static final List<String> UNKNOWN = List.of(ANYONE);
@@ -15,13 +18,15 @@ public final class UserNames {
     private final AccessControl access;
 
     /**
-     * @param access knows which part of an identity may be shown
+     * Creates a formatter.
+     *
+     * @param access determines which part of an identity may be shown
      */
     public UserNames(AccessControl access) {
         this.access = access;
     }
 
-    /** At least one: a client that has proved nothing is {@code world:anyone}. */
+    /** Returns a client's user names. The list is never empty: an unauthenticated client is {@code world:anyone}. */
     public List<String> of(List<Id> identities) {
         List<String> names = null;
         for (Id identity : identities) {
@@ -33,7 +38,7 @@ public final class UserNames {
         return names == null ? UNKNOWN : names;
     }
 
-    /** One identity with its scheme. */
+    /** Returns the user name of one identity, prefixed with its scheme. */
     public String name(Id identity) {
         return identity.scheme() + ":" + access.userName(identity);
     }

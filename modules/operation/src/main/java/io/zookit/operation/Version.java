@@ -1,8 +1,8 @@
 package io.zookit.operation;
 
-/** The rule of conditional changes: a change names the version it expects. */
+/** The version check of conditional writes. */
 final class Version {
-    /** Matches whatever is there. */
+    /** The expected version that matches any actual version. */
     private static final int ANY = -1;
 
     private Version() {}

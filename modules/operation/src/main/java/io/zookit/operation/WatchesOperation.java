@@ -8,11 +8,13 @@ import io.zookit.wire.JuteWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Asks whether the caller has a watch (checkWatches), or gives it up (removeWatches). */
+/** The checkWatches and removeWatches operations, which test for and remove a watch of the caller. */
 final class WatchesOperation implements ReadOperation<WatchesOperation.Watches> {
     private final OpCode code;
 
     /**
+     * Creates one variant of the operation.
+     *
      * @param code CHECK_WATCHES or REMOVE_WATCHES
      */
     WatchesOperation(OpCode code) {
@@ -20,7 +22,9 @@ final class WatchesOperation implements ReadOperation<WatchesOperation.Watches> 
     }
 
     /**
-     * @param type the number of a {@link WatcherType}
+     * A checkWatches or removeWatches request.
+     *
+     * @param type the numeric code of a {@link WatcherType}
      */
     record Watches(@Nullable String path, int type) implements RequestBody {}
 

@@ -7,7 +7,7 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
 
-/** Tells the caller who it is known to be, without secrets. */
+/** The whoAmI operation, which returns the caller's identities without their secrets. */
 final class WhoAmIOperation implements ReadOperation<RequestBody> {
     @Override
     public OpCode code() {

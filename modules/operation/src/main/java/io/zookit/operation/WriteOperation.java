@@ -6,50 +6,51 @@ import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteWriter;
 
 /**
- * An operation that becomes a transaction.
+ * An operation that produces a transaction.
  *
- * @param <R> its decoded request
+ * @param <R> the type of the decoded request
  */
 public non-sealed interface WriteOperation<R extends RequestBody> extends Operation<R> {
     /**
-     * Checks a request against the state after all transactions proposed so far and decides its transaction. Runs under the
-     * ownership of the state, which it leaves as it is. Only a multi tries its parts out, each after those before it, and leaves them in
-     * {@link PrepareContext#pending} until its own transaction is added or something else is asked there.
+     * Validates a request against the state after all transactions proposed so far, and returns its transaction. Runs
+     * on the state thread and does not change the tree. The exception is a multi, which adds its parts one by one to
+     * {@link PrepareContext#pending}. They stay there if the multi's transaction is added next, and are rolled back by
+     * any other access.
      *
-     * @return the transaction; {@link Txn.Rejected} when the request fails
+     * @return the transaction; a {@link Txn.Rejected} if the request fails
      */
     Txn prepare(R request, PrepareContext context);
 
     /**
-     * Whether it may make the data grow, so that it is refused while there is little room on the disk. Ends, deletions and checks do
-     * not: they are what makes room.
+     * Returns whether the request may increase the amount of data, in which case it is refused while disk space is low.
+     * Session closes, deletes and checks return false, because clients need them to free space.
      */
     default boolean grows(R request) {
         return true;
     }
 
-    /** Whether it makes an ephemeral, so that all servers have to know its session first. */
+    /** Returns whether the request creates an ephemeral znode, which requires its session to be global. */
     default boolean makesEphemeral(R request) {
         return false;
     }
 
     /**
-     * What answers a request that is not carried out because of what it would make.
+     * Returns the refusal for a request that is not allowed to create its ephemeral znode.
      *
-     * @param reason why
+     * @param reason the error to report
      */
     default Refusal refusal(R request, ErrorCode reason) {
         return new Refusal(code(), reason);
     }
 
     /**
-     * Writes the body of the reply once the transaction has been applied.
+     * Writes the response body after the transaction has been applied.
      *
-     * @param outcome what applying it gave; never an error
+     * @param outcome the result of applying the transaction; never an error
      */
     void writeReply(Outcome outcome, JuteWriter reply);
 
-    /** The same for an operation whose reply repeats a part of its transaction. */
+    /** Writes the response body with access to the transaction, for operations whose response repeats part of it. */
     default void writeReply(Txn txn, Outcome outcome, JuteWriter reply) {
         writeReply(outcome, reply);
     }

@@ -8,9 +8,9 @@ import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that becomes a transaction.
+ * A request that produces a transaction.
  *
- * @param <B> its body
+ * @param <B> the type of the body
  */
 public final class WriteRequest<B extends RequestBody> extends Request {
     private final WriteOperation<B> operation;
@@ -43,27 +43,27 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         return true;
     }
 
-    /** Decides its transaction by {@link WriteOperation#prepare}. */
+    /** Validates the request and returns its transaction, with {@link WriteOperation#prepare}. */
     public Txn prepare(PrepareContext context) {
         return body == null ? Rejection.of(ErrorCode.MARSHALLING_ERROR) : operation.prepare(body, context);
     }
 
-    /** Whether it may make the data grow. */
+    /** Returns whether the request may increase the amount of data. */
     public boolean grows() {
         return body != null && operation.grows(body);
     }
 
-    /** Whether it makes an ephemeral, so that all servers have to know its session first. */
+    /** Returns whether the request creates an ephemeral znode, which requires its session to be global. */
     public boolean makesEphemeral() {
         return body != null && operation.makesEphemeral(body);
     }
 
-    /** The same request, refused because of what it would make. */
+    /** Returns a replacement for this request that refuses the creation of its ephemeral znode. */
     public Request refusedFor(ErrorCode reason) {
         return body == null ? refused(reason) : refused(operation.refusal(body, reason));
     }
 
-    /** Writes the body of the reply by {@link WriteOperation#writeReply(Txn, Outcome, JuteWriter)}. */
+    /** Writes the response body with {@link WriteOperation#writeReply(Txn, Outcome, JuteWriter)}. */
     public void writeReply(Txn txn, Outcome outcome, JuteWriter reply) {
         operation.writeReply(txn, outcome, reply);
     }

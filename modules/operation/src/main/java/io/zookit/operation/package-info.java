@@ -1,13 +1,13 @@
 /**
- * What clients can ask: one file for each operation, with its request as it arrives, what is checked, what it does and how it is
- * answered. {@link io.zookit.operation.Operations} is the list.
+ * The operations of the client protocol. Each has one class that decodes its request, validates it, and writes its
+ * response. {@link io.zookit.operation.Operations} is the registry.
  *
- * <pre>
- *   decode   transport thread: bytes of the body to a request
- *   answer   owner of the state: a read, answered at once          (ReadOperation)
- *   prepare  owner of the state: a write, turned into a transaction (WriteOperation)
- *   writeReply   after the transaction was applied                  (WriteOperation)
- * </pre>
+ * <ul>
+ *   <li>{@code Operation.decode} parses the request body, on a transport thread.
+ *   <li>{@code ReadOperation.answer} serves a read, on the state thread.
+ *   <li>{@code WriteOperation.prepare} turns a write into a transaction, on the state thread.
+ *   <li>{@code WriteOperation.writeReply} writes the response, after the transaction has been applied.
+ * </ul>
  */
 @NullMarked
 package io.zookit.operation;
