@@ -1,4 +1,4 @@
-/** Which sessions watch which znodes. */
+/** Tracks which clients watch which znodes. */
 module io.zookit.watch {
     requires transitive io.zookit.model;
     requires static org.jspecify;

@@ -6,34 +6,37 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers that hear of the change at hand, in order. It is collected completely, with the one-shot watches dropped, before any of them is told;
- * so a consumer finds the table in the state after the change.
+ * The watchers to notify of the current change, in order. All watchers are collected, and their one-shot watches
+ * removed, before the first is notified. A consumer therefore sees the table in its state after the change.
  */
 final class EventQueue<W> {
     private static final int KEPT_MAX = 1024;
 
     private List<KnownWatcher<W>> queue = new ArrayList<>();
-    /** How many at the front of the queue hear of the znode itself; the others hear of its parent. */
+    /** The number of leading entries that get the event for the znode itself; the rest get the event for its parent. */
     private int nodeEvents;
-    /** Numbers events, for {@link KnownWatcher#toldOf}. */
+    /** The sequence number of the current event, for {@link KnownWatcher#toldOf}. */
     private long event;
 
     private boolean busy;
 
-    /** Begins a change: watchers that are added from now on hear of the znode itself. */
+    /** Starts a change. Watchers added from now on receive the event for the znode itself. */
     void begin() {
         Check.state(!busy, "a watch consumer may not fire watches");
         busy = true;
         event++;
     }
 
-    /** Ends the part about the znode itself: watchers that are added from now on hear of its parent, even if they are in the first part. */
+    /**
+     * Switches to the parent. Watchers added from now on receive the event for the parent, even if they also receive
+     * the one for the znode.
+     */
     void turnToParent() {
         nodeEvents = queue.size();
         event++;
     }
 
-    /** Adds those who are not yet in this part. */
+    /** Adds the watchers that are not yet queued for the current event. */
     void add(@Nullable Watchers<W> watchers) {
         if (watchers == null) {
             return;
@@ -47,7 +50,7 @@ final class EventQueue<W> {
         }
     }
 
-    /** Tells all of them and ends the change. */
+    /** Notifies all queued watchers and ends the change. */
     void tell(WatchEventType type, String path, String parentPath, WatchConsumer<W> consumer) {
         try {
             for (int i = 0; i < queue.size(); i++) {
@@ -60,7 +63,7 @@ final class EventQueue<W> {
             }
         } finally {
             busy = false;
-            // A crowd that came once is no reason to keep its space for ever.
+            // Release the memory after a change with unusually many watchers.
             if (queue.size() > KEPT_MAX) {
                 queue = new ArrayList<>();
             } else {

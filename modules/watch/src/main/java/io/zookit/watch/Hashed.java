@@ -1,8 +1,10 @@
 package io.zookit.watch;
 
-/** Something that carries its own hash, so that a table of it needs neither nodes nor calls to find a slot. */
+/**
+ * An object that stores its own hash, so that a hash table needs neither entry nodes nor method calls to find its slot.
+ */
 abstract class Hashed {
-    /** Any 32 bits, evenly spread or not: {@link OpenSet} spreads them. */
+    /** The hash, which need not be well distributed; {@link OpenSet} mixes it. */
     final int hash;
 
     Hashed(int hash) {

@@ -2,19 +2,19 @@ package io.zookit.watch;
 
 import org.jspecify.annotations.Nullable;
 
-/** A watcher that watches something, and what; known from its first watch to its last. */
+/** The table's entry for a watcher, with the paths it watches. It exists while the watcher has at least one watch. */
 final class KnownWatcher<W> extends Hashed implements Watchers<W> {
     final W watcher;
     final OpenSet<WatchedPath<W>> paths = new OpenSet<>();
-    /** How many watches it has, counted as {@link WatchTable#watchCount}. */
+    /** The number of its watches, counted as in {@link WatchTable#watchCount}. */
     int watchCount;
-    /** The last event it was told of: a client that watches a change in several modes hears of it once. */
+    /** The last event queued for this watcher, so that it gets an event once even if several of its watches match. */
     long toldOf;
 
     /**
-     * A watcher without watches.
+     * Creates an entry without watches.
      *
-     * @param serial its number among the watchers of the table; as a hash it keeps the order of events the same in every run
+     * @param serial its sequence number in the table, used as the hash to make the order of events deterministic
      */
     KnownWatcher(W watcher, int serial) {
         super(serial);

@@ -3,14 +3,15 @@ package io.zookit.watch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set by identity with open addressing: about 8 bytes for each element, constant time for adding and removing, and an order that
- * depends on nothing but the hashes and the history. Elements are walked by slot, so walking makes no garbage.
+ * An identity hash set with open addressing. It takes about 8 bytes per element, and adds and removes in constant time.
+ * Its order depends only on the hashes and the sequence of operations. Iteration is by slot index and does not
+ * allocate.
  *
- * @param <E> the elements
+ * @param <E> the element type
  */
 final class OpenSet<E extends Hashed> {
     private static final int SLOTS_MIN = 4;
-    /** Spreads hashes that follow each other; the upper bits of the product choose the slot. */
+    /** The multiplier for Fibonacci hashing, which spreads consecutive hashes. The high bits select the slot. */
     private static final int GOLDEN = 0x9E3779B9;
 
     private @Nullable Hashed[] slots = new Hashed[SLOTS_MIN];
@@ -20,24 +21,24 @@ final class OpenSet<E extends Hashed> {
         return size;
     }
 
-    /** How many slots there are to walk: at most eight for each element, or the minimum. */
+    /** Returns the number of slots to iterate over: at most eight per element, or the minimum table size. */
     int slotCount() {
         return slots.length;
     }
 
-    /** The element in a slot, if there is one. */
+    /** Returns the element in a slot, or {@code null} if the slot is empty. */
     @SuppressWarnings("unchecked")
     @Nullable
     E at(int slot) {
         return (E) slots[slot];
     }
 
-    /** Where to begin to look for an element with this hash. */
+    /** Returns the first slot to probe for a hash. */
     int firstSlot(int hash) {
         return (hash * GOLDEN) >>> (Integer.numberOfLeadingZeros(slots.length) + 1);
     }
 
-    /** Where to go on looking; an empty slot ends the search. */
+    /** Returns the next slot to probe. An empty slot ends the search. */
     int nextSlot(int slot) {
         return (slot + 1) & (slots.length - 1);
     }
@@ -46,7 +47,7 @@ final class OpenSet<E extends Hashed> {
         return slots[slotOf(element)] != null;
     }
 
-    /** Adds an element; false when it was there. */
+    /** Adds an element. Returns false if it was already present. */
     boolean add(E element) {
         int slot = slotOf(element);
         if (slots[slot] != null) {
@@ -60,7 +61,7 @@ final class OpenSet<E extends Hashed> {
         return true;
     }
 
-    /** Removes an element; false when it was not there. */
+    /** Removes an element. Returns false if it was absent. */
     boolean remove(E element) {
         int slot = slotOf(element);
         if (slots[slot] == null) {
@@ -82,7 +83,7 @@ final class OpenSet<E extends Hashed> {
         return slot;
     }
 
-    /** Moves later elements of the same run forward, so that no search ends too early at the slot that becomes free. */
+    /** Shifts later elements of the same probe run into the gap, so that no search stops early at the freed slot. */
     private void closeGap(int gap) {
         int mask = slots.length - 1;
         for (int slot = nextSlot(gap); ; slot = nextSlot(slot)) {

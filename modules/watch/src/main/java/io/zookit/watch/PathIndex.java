@@ -3,9 +3,9 @@ package io.zookit.watch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds watched paths, also by the beginning of a longer path, without cutting strings.
+ * The index of watched paths. It can also look up a prefix of a path without allocating a substring.
  *
- * <p>The hash is salted: clients choose the paths, and must not be able to choose ones that collide.
+ * <p>The hash is salted because clients choose the paths and must not be able to construct collisions.
  */
 final class PathIndex<W> {
     private final OpenSet<WatchedPath<W>> paths = new OpenSet<>();
@@ -18,7 +18,7 @@ final class PathIndex<W> {
         factor = (int) (mixed >>> 32) | 1;
     }
 
-    /** Turns any salt, even 0, into even bits (the finishing steps of SplitMix64). */
+    /** Turns any salt, even 0, into well-distributed bits with the SplitMix64 finalizer. */
     private static long mix(long salt) {
         long bits = salt + 0x9E3779B97F4A7C15L;
         bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -72,10 +72,10 @@ final class PathIndex<W> {
         return hash;
     }
 
-    /** Walks the proper ancestors of a path from the root down; each step is one look-up and makes no garbage. */
+    /** Iterates over the proper ancestors of a path, from the root down. Each step is one lookup without allocation. */
     final class Ancestors {
         private final String path;
-        /** Everything before this position is hashed. */
+        /** The length of the prefix that has been hashed. */
         private int position;
 
         private int hash = start;
@@ -84,16 +84,16 @@ final class PathIndex<W> {
             this.path = path;
         }
 
-        /** Whether there is a further ancestor; the root has none. */
+        /** Returns whether there is another ancestor. The root has none. */
         boolean hasNext() {
             return path.length() > 1 && path.indexOf('/', position) >= 0;
         }
 
-        /** The watchers of the next ancestor, or {@code null} when it has none. */
+        /** Returns the entry of the next ancestor, or {@code null} if that ancestor is not watched. */
         @Nullable
         WatchedPath<W> next() {
             if (position == 0) {
-                // The root is the one path that ends with its slash.
+                // The root is the only path that ends with a slash.
                 position = 1;
                 hash = hash(hash, path, 0, 1);
                 return find(path, 1, hash);

@@ -3,20 +3,20 @@ package io.zookit.watch;
 import java.util.Optional;
 
 /**
- * What happens to a watch that a client brings along to a new connection (client protocol, setWatches and setWatches2): either it
- * fired while the client was away, or it is registered again. To be done in one step with respect to changes of the tree, else an
- * event is lost or comes twice. The caller checks the ACL.
+ * The rules for restoring a watch on a new connection, in setWatches and setWatches2. The watch either fires for a
+ * change that the client missed or is registered again. The tree must not change between the check and the
+ * registration, or an event could be lost or duplicated. The caller checks the ACL.
  */
 public enum WatchCatchUp {
-    /** Set by getData, or by exists on a znode that was there. */
+    /** A watch set by getData, or by exists on an existing znode. */
     DATA(WatcherType.DATA),
-    /** Set by exists on a znode that was not there. */
+    /** A watch set by exists on a missing znode. */
     EXIST(WatcherType.DATA),
-    /** Set by getChildren. */
+    /** A watch set by getChildren. */
     CHILD(WatcherType.CHILDREN),
-    /** Set by addWatch; does not replay what it missed. */
+    /** A persistent watch set by addWatch. Missed events are not replayed. */
     PERSISTENT(WatcherType.PERSISTENT),
-    /** Set by addWatch, covers descendants; does not replay what it missed. */
+    /** A persistent recursive watch set by addWatch. Missed events are not replayed. */
     PERSISTENT_RECURSIVE(WatcherType.PERSISTENT_RECURSIVE);
 
     private final WatcherType type;
@@ -25,22 +25,22 @@ public enum WatchCatchUp {
         this.type = type;
     }
 
-    /** What it is registered as. */
+    /** Returns the type under which the watch is registered. */
     public WatcherType type() {
         return type;
     }
 
     /**
-     * The event that the client missed.
+     * Returns the event that the client missed, if any.
      *
-     * <p>A znode that was created and deleted again while the client was away leaves no trace: that event is lost, as the protocol
-     * has it.
+     * <p>A znode that was both created and deleted while the client was disconnected leaves no trace. As the protocol
+     * specifies, that event is lost.
      *
-     * @param exists whether there is a znode at the path now
-     * @param mzxid its zxid of the last change of data; of no meaning without a znode
-     * @param pzxid its zxid of the last change of children; of no meaning without a znode
-     * @param relativeZxid the last zxid the client had seen
-     * @return the event to send at once, or empty when the watch is to be registered again
+     * @param exists whether the znode currently exists
+     * @param mzxid the zxid of its last data change; ignored if it does not exist
+     * @param pzxid the zxid of the last change to its children; ignored if it does not exist
+     * @param relativeZxid the last zxid that the client has seen
+     * @return the event to send immediately, or empty if the watch must be registered again
      */
     public Optional<WatchEventType> missed(boolean exists, long mzxid, long pzxid, long relativeZxid) {
         return switch (this) {
@@ -61,7 +61,7 @@ public enum WatchCatchUp {
         return holds ? Optional.of(type) : Optional.empty();
     }
 
-    /** Registers such a watch; false when the watcher had it. */
+    /** Registers a watch of this kind. Returns false if the watcher already had it. */
     public <W> boolean register(WatchTable<W> table, String path, W watcher) {
         return switch (this) {
             case DATA, EXIST -> table.addData(path, watcher);

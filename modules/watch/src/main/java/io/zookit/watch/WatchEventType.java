@@ -1,6 +1,6 @@
 package io.zookit.watch;
 
-/** What happened to a znode, with the number that travels in a watch event (client protocol, watches). */
+/** The type of a watch event, with its code in the client protocol. */
 public enum WatchEventType {
     /** The znode was created. */
     NODE_CREATED(1),
@@ -17,7 +17,7 @@ public enum WatchEventType {
         this.code = code;
     }
 
-    /** The number on the wire. */
+    /** Returns the code used in the client protocol. */
     public int code() {
         return code;
     }

@@ -1,28 +1,29 @@
 package io.zookit.watch;
 
 /**
- * How a watcher is registered at a path. A watcher may have every mode at one path, each added and removed without touching the
- * others.
+ * The way in which a watcher is registered at a path. A watcher can have all modes at the same path, and each is added
+ * and removed independently.
  *
- * <p>The client protocol speaks of two tables, of data and of child watches. We keep the modes apart instead and derive the tables
- * from them, because that is what makes "fire and forget the one-shot ones" the dropping of one set.
+ * <p>The client protocol is defined in terms of two tables, one for data watches and one for child watches. This module
+ * stores a set per mode and derives the tables from them, so that removing the fired one-shot watches means dropping a
+ * single set.
  */
 enum WatchMode {
-    /** One-shot, by exists and getData. */
+    /** A one-shot watch set by exists or getData. */
     DATA(true, false),
-    /** One-shot, by getChildren. */
+    /** A one-shot watch set by getChildren. */
     CHILD(false, true),
-    /** Stays, by addWatch. */
+    /** A persistent watch set by addWatch. */
     PERSISTENT(true, true),
-    /** Stays and covers descendants; hears of data events only, so it never sees "children changed". */
+    /** A persistent watch that also covers descendants. It never receives children-changed events. */
     RECURSIVE(true, false);
 
-    /** Whether it hears of creation, deletion and new data. */
+    /** Whether the mode is notified of creation, deletion and data changes. */
     final boolean inDataTable;
-    /** Whether it hears of new children, and of deletion. */
+    /** Whether the mode is notified of changes to the children and of deletion. */
     final boolean inChildTable;
 
-    /** The mode of a type that stands for one. */
+    /** Returns the mode for a watcher type, which must not be ANY. */
     static WatchMode of(WatcherType type) {
         return switch (type) {
             case DATA -> DATA;
@@ -38,7 +39,7 @@ enum WatchMode {
         this.inChildTable = inChildTable;
     }
 
-    /** In how many tables it stands. */
+    /** Returns the number of tables that this mode belongs to. */
     int tables() {
         return (inDataTable ? 1 : 0) + (inChildTable ? 1 : 0);
     }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * All watches of a server: the paths of each watcher, and the watchers of each path.
+ * All watches of a server, indexed both by watcher and by path.
  *
- * <p>Watchers are told apart by identity. A path need not exist to be watched, and is not checked here. All methods belong to one
- * thread. Registering, removing and finding take constant time; a change costs as much as it has watchers, and with recursive
- * watches anywhere one look-up for each ancestor more.
+ * <p>Watchers are compared by identity. A watched path need not exist and is not validated here. Adding, removing and
+ * finding a watch take constant time. Firing takes time proportional to the number of watchers notified, plus one
+ * lookup per ancestor if the table has any recursive watch.
  *
- * <p>The order of events is the same in every run with the same calls, and does not depend on the salt.
+ * <p>The order of events depends only on the sequence of calls, not on the salt. Not thread-safe.
  *
- * @param <W> the watchers, such as the connections of the sessions
+ * @param <W> the watcher type, such as a client connection
  */
 public final class WatchTable<W> {
     private final PathIndex<W> paths;
@@ -27,29 +27,29 @@ public final class WatchTable<W> {
     private final EventQueue<W> events = new EventQueue<>();
 
     /**
-     * An empty table.
+     * Creates an empty table.
      *
-     * @param salt makes the hashes of paths unpredictable; servers pass a random number, simulations a chosen one
+     * @param salt makes the hashes of paths unpredictable; servers pass a random value and simulations a fixed one
      */
     public WatchTable(long salt) {
         paths = new PathIndex<>(salt);
     }
 
-    /** Adds a one-shot data watch; false when the watcher had one. */
+    /** Adds a one-shot data watch. Returns false if the watcher already had it. */
     public boolean addData(String path, W watcher) {
         return add(path, watcher, WatchMode.DATA);
     }
 
-    /** Adds a one-shot child watch; false when the watcher had one. */
+    /** Adds a one-shot child watch. Returns false if the watcher already had it. */
     public boolean addChild(String path, W watcher) {
         return add(path, watcher, WatchMode.CHILD);
     }
 
     /**
-     * Adds a watch that stays until it is removed.
+     * Adds a persistent watch, which remains until it is removed.
      *
-     * @param recursive whether it covers all descendants of the path; such a watch hears nothing of children lists
-     * @return false when the watcher had one of this kind
+     * @param recursive whether it also covers all descendants; a recursive watch receives no children-changed events
+     * @return false if the watcher already had such a watch
      */
     public boolean addPersistent(String path, W watcher, boolean recursive) {
         return add(path, watcher, recursive ? WatchMode.RECURSIVE : WatchMode.PERSISTENT);
@@ -70,7 +70,7 @@ public final class WatchTable<W> {
         return true;
     }
 
-    /** Whether a watcher has a watch of this type at this very path. */
+    /** Returns whether a watcher has a watch of the given type at exactly this path. */
     public boolean contains(String path, W watcher, WatcherType type) {
         WatchedPath<W> watched = paths.find(path);
         KnownWatcher<W> known = watchers.get(watcher);
@@ -80,7 +80,7 @@ public final class WatchTable<W> {
         return type == WatcherType.ANY ? watched.hasAny(known) : watched.has(WatchMode.of(type), known);
     }
 
-    /** Removes the watches of this type that a watcher has at this very path; false when there is none. */
+    /** Removes a watcher's watches of the given type at exactly this path. Returns false if there were none. */
     public boolean remove(String path, W watcher, WatcherType type) {
         WatchedPath<W> watched = paths.find(path);
         KnownWatcher<W> known = watchers.get(watcher);
@@ -110,7 +110,7 @@ public final class WatchTable<W> {
         return true;
     }
 
-    /** What follows for a watcher when it has lost a mode at a path. */
+    /** Updates the counts and the watcher's entry after one of its modes was removed from a path. */
     private void removed(WatchedPath<W> watched, KnownWatcher<W> known, WatchMode mode) {
         count(known, -watched.tablesOnlyBy(mode, known));
         if (!watched.hasAny(known)) {
@@ -132,7 +132,7 @@ public final class WatchTable<W> {
         watchCount += change;
     }
 
-    /** Removes everything a watcher watches: its connection is gone. Takes time in proportion to its watches. */
+    /** Removes all watches of a watcher, as when its connection closes. Takes time proportional to their number. */
     public void removeAll(W watcher) {
         KnownWatcher<W> known = watchers.remove(watcher);
         if (known == null) {
@@ -153,9 +153,9 @@ public final class WatchTable<W> {
     }
 
     /**
-     * A znode was created: data watches of it, then child watches of its parent.
+     * Fires the watches for a created znode: its data watches, then its parent's child watches.
      *
-     * @param parentPath the path of its parent
+     * @param parentPath the path of the parent
      */
     public void fireCreated(String path, String parentPath, WatchConsumer<W> consumer) {
         events.begin();
@@ -166,10 +166,10 @@ public final class WatchTable<W> {
     }
 
     /**
-     * A znode was deleted: data watches of it, then those of its child watches that have not been told by now, then child watches
-     * of its parent.
+     * Fires the watches for a deleted znode: its data watches, then its child watches, then its parent's child watches.
+     * A watcher with both a data and a child watch on the znode receives one deletion event.
      *
-     * @param parentPath the path of its parent
+     * @param parentPath the path of the parent
      */
     public void fireDeleted(String path, String parentPath, WatchConsumer<W> consumer) {
         events.begin();
@@ -180,7 +180,7 @@ public final class WatchTable<W> {
         events.tell(WatchEventType.NODE_DELETED, path, parentPath, consumer);
     }
 
-    /** The data of a znode was set: data watches of it. */
+    /** Fires the data watches of a znode whose data was set. */
     public void fireDataChanged(String path, WatchConsumer<W> consumer) {
         events.begin();
         collectData(path);
@@ -214,7 +214,7 @@ public final class WatchTable<W> {
         }
     }
 
-    /** Collects one-shot watches, which are gone with that. */
+    /** Queues the watchers of a one-shot mode and removes their watches. */
     private void collectOnce(WatchedPath<W> watched, WatchMode mode) {
         Watchers<W> all = watched.watchers(mode);
         if (all == null) {
@@ -232,23 +232,23 @@ public final class WatchTable<W> {
     }
 
     /**
-     * How many watches there are, as {@code mntr} counts them: a pair of path and watcher counts once for data watches and once for
-     * child watches, so a persistent watch that is not recursive counts twice.
+     * Returns the number of watches as {@code mntr} reports it. Each pair of path and watcher counts once for data
+     * watches and once for child watches, so a non-recursive persistent watch counts twice.
      */
     public long watchCount() {
         return watchCount;
     }
 
-    /** How many watches a watcher has, counted as {@link #watchCount()}. */
+    /** Returns the number of a watcher's watches, counted as in {@link #watchCount()}. */
     public int watchCount(W watcher) {
         KnownWatcher<W> known = watchers.get(watcher);
         return known == null ? 0 : known.watchCount;
     }
 
     /**
-     * How many more it would have with a watch, counted the same.
+     * Returns the amount by which adding a watch would increase the watcher's count.
      *
-     * @param type one that stands for a single watch
+     * @param type the type of the watch; not ANY
      */
     public int watchesMore(String path, W watcher, WatcherType type) {
         WatchMode mode = WatchMode.of(type);
@@ -257,7 +257,7 @@ public final class WatchTable<W> {
         return watched == null || known == null ? mode.tables() : watched.tablesOnlyBy(mode, known);
     }
 
-    /** How many watches a path has; a watcher that watches it in several modes counts for each. Takes no longer for many. */
+    /** Returns the number of watches on a path, in constant time. A watcher counts once for each of its modes. */
     public int watchesAt(String path) {
         WatchedPath<W> watched = paths.find(path);
         int count = 0;
@@ -268,17 +268,17 @@ public final class WatchTable<W> {
         return count;
     }
 
-    /** How many paths are watched. */
+    /** Returns the number of watched paths. */
     public int pathCount() {
         return paths.all().size();
     }
 
-    /** How many watchers watch something. */
+    /** Returns the number of watchers that have at least one watch. */
     public int watcherCount() {
         return watchers.size();
     }
 
-    /** The paths a watcher watches, in order. */
+    /** Returns the paths that a watcher watches, sorted. */
     public List<String> paths(W watcher) {
         KnownWatcher<W> known = watchers.get(watcher);
         List<String> result = new ArrayList<>();
@@ -294,7 +294,7 @@ public final class WatchTable<W> {
         return result;
     }
 
-    /** All paths that are watched, in an order that means nothing. Takes time in proportion to their number. */
+    /** Returns all watched paths, in no particular order. Takes time proportional to their number. */
     public List<String> paths() {
         List<String> result = new ArrayList<>(pathCount());
         for (int slot = 0; slot < paths.all().slotCount(); slot++) {
@@ -306,7 +306,7 @@ public final class WatchTable<W> {
         return result;
     }
 
-    /** The watchers of a path, each once; none when it is not watched. */
+    /** Returns the distinct watchers of a path, or an empty list if it is not watched. */
     public List<W> watchers(String path) {
         List<W> result = new ArrayList<>();
         WatchedPath<W> watched = paths.find(path);
@@ -317,8 +317,8 @@ public final class WatchTable<W> {
     }
 
     /**
-     * Walks all watches, each pair of path and watcher once, the watchers of a path one after the other; the order of the paths
-     * means nothing. For reports: takes time in proportion to the whole table.
+     * Visits each pair of path and watcher once, grouped by path, with the paths in no particular order. Intended for
+     * reports; takes time proportional to the size of the table.
      */
     public void forEach(BiConsumer<String, W> consumer) {
         for (int slot = 0; slot < paths.all().slotCount(); slot++) {

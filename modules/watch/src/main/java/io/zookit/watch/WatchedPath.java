@@ -2,7 +2,7 @@ package io.zookit.watch;
 
 import org.jspecify.annotations.Nullable;
 
-/** One path and its watchers, a set for each mode. */
+/** A watched path with one set of watchers per mode. */
 final class WatchedPath<W> extends Hashed {
     final String path;
     private @Nullable Watchers<W> data;
@@ -39,13 +39,13 @@ final class WatchedPath<W> extends Hashed {
         return watchers != null && watchers.contains(watcher);
     }
 
-    /** Adds a watcher that does not have this mode yet. */
+    /** Adds a watcher, which must not have this mode yet. */
     void add(WatchMode mode, KnownWatcher<W> watcher) {
         Watchers<W> watchers = watchers(mode);
         replace(mode, watchers == null ? watcher : watchers.with(watcher));
     }
 
-    /** Takes a mode from a watcher; false when it did not have it. */
+    /** Removes a mode from a watcher. Returns false if the watcher did not have it. */
     boolean remove(WatchMode mode, KnownWatcher<W> watcher) {
         Watchers<W> watchers = watchers(mode);
         if (watchers == null || !watchers.contains(watcher)) {
@@ -55,7 +55,7 @@ final class WatchedPath<W> extends Hashed {
         return true;
     }
 
-    /** Takes a mode from all. */
+    /** Removes all watchers of a mode. */
     void clear(WatchMode mode) {
         replace(mode, null);
     }
@@ -64,12 +64,12 @@ final class WatchedPath<W> extends Hashed {
         return data == null && child == null && persistent == null && recursive == null;
     }
 
-    /** Whether the watcher has any mode here. */
+    /** Returns whether the watcher has any watch on this path. */
     boolean hasAny(KnownWatcher<W> watcher) {
         return firstMode(watcher) != null;
     }
 
-    /** The first of the modes that the watcher has here, or {@code null} when it has none. */
+    /** Returns the first mode that the watcher has on this path, or {@code null} if it has none. */
     @Nullable
     WatchMode firstMode(KnownWatcher<W> watcher) {
         for (WatchMode mode : WatchMode.values()) {
@@ -88,7 +88,9 @@ final class WatchedPath<W> extends Hashed {
         return has(WatchMode.CHILD, watcher) || has(WatchMode.PERSISTENT, watcher);
     }
 
-    /** In how many of the two tables a watcher that does not have {@code mode} would stand because of it alone. */
+    /**
+     * Returns the number of tables, of the two, that {@code mode} would add the watcher to, given its current modes.
+     */
     int tablesOnlyBy(WatchMode mode, KnownWatcher<W> watcher) {
         int tables = 0;
         if (mode.inDataTable && !inDataTable(watcher)) {

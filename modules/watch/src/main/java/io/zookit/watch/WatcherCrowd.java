@@ -2,7 +2,7 @@ package io.zookit.watch;
 
 import org.jspecify.annotations.Nullable;
 
-/** Two watchers or more. Changes in place. */
+/** A mutable set of watchers, used once a path has more than one watcher in the same mode. */
 final class WatcherCrowd<W> implements Watchers<W> {
     private final OpenSet<KnownWatcher<W>> set = new OpenSet<>();
 

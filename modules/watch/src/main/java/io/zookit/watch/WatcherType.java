@@ -2,7 +2,7 @@ package io.zookit.watch;
 
 import java.util.Optional;
 
-/** Which watches of a path a checkWatches or removeWatches request means (client protocol, operations 17 and 18). */
+/** The watch type that a checkWatches or removeWatches request (opcodes 17 and 18) refers to. */
 public enum WatcherType {
     /** The one-shot child watch. */
     CHILDREN(1),
@@ -12,7 +12,7 @@ public enum WatcherType {
     ANY(3),
     /** The persistent watch. */
     PERSISTENT(4),
-    /** The persistent watch that covers descendants too. */
+    /** The persistent recursive watch. */
     PERSISTENT_RECURSIVE(5);
 
     private final int code;
@@ -21,12 +21,12 @@ public enum WatcherType {
         this.code = code;
     }
 
-    /** The number on the wire. */
+    /** Returns the code used in the client protocol. */
     public int code() {
         return code;
     }
 
-    /** The type with this number; empty when there is none, which a request answers with {@code BAD_ARGUMENTS}. */
+    /** Returns the type with the given code, or empty if the code is unknown. */
     public static Optional<WatcherType> of(int code) {
         for (WatcherType type : values()) {
             if (type.code == code) {

@@ -3,28 +3,28 @@ package io.zookit.watch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one path in one mode, at least one. Most paths have a single watcher, and that one is its own set; only crowds
- * pay for a table.
+ * The non-empty set of watchers of one path in one mode. Most paths have a single watcher, which acts as its own
+ * one-element set; a hash table is allocated only for more.
  *
- * @param <W> the watchers
+ * @param <W> the watcher type
  */
 sealed interface Watchers<W> permits KnownWatcher, WatcherCrowd {
     boolean contains(KnownWatcher<W> watcher);
 
-    /** The set with one more, which was not in it. */
+    /** Adds a watcher, which must be absent, and returns the resulting set. */
     Watchers<W> with(KnownWatcher<W> watcher);
 
-    /** The set without one that was in it; {@code null} when none is left. */
+    /** Removes a watcher, which must be present, and returns the resulting set, or {@code null} if it is empty. */
     @Nullable
     Watchers<W> without(KnownWatcher<W> watcher);
 
-    /** How many watchers there are. */
+    /** Returns the number of watchers. */
     int count();
 
-    /** How many slots there are to walk. */
+    /** Returns the number of slots to iterate over. */
     int slotCount();
 
-    /** The watcher in a slot, if there is one. */
+    /** Returns the watcher in a slot, or {@code null} if the slot is empty. */
     @Nullable
     KnownWatcher<W> at(int slot);
 }

@@ -1,15 +1,15 @@
 /**
- * Which clients are to hear of which change.
+ * The watch table, which determines the clients to notify of each change.
  *
- * <pre>
- *   WatchTable   path -> watchers and watcher -> paths; add, remove, fire
- *     WatchedPath    one path with its watchers, one set for each WatchMode
- *     KnownWatcher   one watcher with its paths; alone it is its own one-element set
- *     PathIndex      finds a WatchedPath by a path or by the beginning of one
- *   WatchCatchUp what a client missed while it was away
- * </pre>
+ * <ul>
+ *   <li>{@code WatchTable} maps paths to watchers and watchers to paths. It adds, removes and fires watches.
+ *   <li>{@code WatchedPath} is one path with a set of watchers for each {@code WatchMode}.
+ *   <li>{@code KnownWatcher} is one watcher with its paths, and also acts as a one-element set of watchers.
+ *   <li>{@code PathIndex} finds a {@code WatchedPath} by a path or by a prefix of one.
+ *   <li>{@code WatchCatchUp} determines the events that a client missed while it was disconnected.
+ * </ul>
  *
- * The table is a plain value machine: it belongs to one thread, knows no time, and tells the outcome to a consumer.
+ * <p>The table is deterministic and single-threaded. It reads no clock and passes events to a consumer.
  */
 @NullMarked
 package io.zookit.watch;
