@@ -1,4 +1,4 @@
-/** The server as a whole: the command line, and the API to embed a server in a program. */
+/** The assembled server: its command line, and the API for embedding it in an application. */
 module io.zookit.server {
     requires transitive io.zookit.config;
     requires transitive io.zookit.kernel;

@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The directories a server keeps its data in, checked before anything is written. */
+/** Validates the data directories before anything is written to them. */
 final class DataDirectories {
-    /** Where Apache ZooKeeper keeps its log and snapshots. */
+    /** The subdirectory in which Apache ZooKeeper stores its log and snapshots. */
     private static final String APACHE_DATA = "version-2";
 
-    /** The one storage that needs no folder. */
+    /** The only storage plugin that needs no directory. */
     private static final String IN_MEMORY = "memory";
 
-    /** What a new volume has, and where log files go beside a read-only installation. */
+    /**
+     * Subdirectories that do not indicate stored data: {@code lost+found} exists on a new volume, and {@code logs}
+     * holds the server's log output if the installation is read-only.
+     */
     private static final Set<String> NO_STORAGE = Set.of("lost+found", "logs");
 
     private DataDirectories() {}
@@ -91,7 +94,10 @@ final class DataDirectories {
         return !StorageComparison.storage(config).equals(IN_MEMORY);
     }
 
-    /** Whichever storage it is for: the next start may choose another one. */
+    /**
+     * Returns whether a directory has a subdirectory for any storage plugin. The selected plugin may change between
+     * starts.
+     */
     private static boolean holdsFolders(Path directory) {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(Files::isDirectory)
@@ -112,11 +118,11 @@ final class DataDirectories {
     }
 
     /**
-     * Refuses to start empty beside data that is meant to be served, whichever storage wrote it, and to serve data that went on in another
-     * storage.
+     * Fails startup if the server would ignore another storage plugin's data, either by starting empty or by serving
+     * older data.
      *
-     * @param storage the chosen one, open
-     * @throws DataDirectoryException when another storage has data and the chosen one has none, or older data
+     * @param storage the selected storage, already open
+     * @throws DataDirectoryException if another storage has data, and the selected one has none or older data
      */
     static void refuseForeignData(Config config, Storage storage, StorageComparison comparison) {
         boolean ownData =
@@ -138,16 +144,16 @@ final class DataDirectories {
     }
 
     /**
-     * Rejects the data of any other storage. For a chosen storage that is empty.
+     * Fails if any other storage has data. Called if the selected storage is empty.
      *
-     * @param location of the chosen storage
+     * @param location the location of the selected storage
      */
     static void refuseAnyData(Config config, String location) throws IOException {
         String own = StorageComparison.storage(config);
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
             for (StoredData foreign : Files.isDirectory(directory) ? StoredData.in(directory) : List.<StoredData>of()) {
                 if (foreign.storage().equals(own)) {
-                    // A storage may begin with an empty file.
+                    // An empty storage may already have created a file.
                     continue;
                 }
                 throw new DataDirectoryException(

@@ -1,12 +1,10 @@
 package io.zookit.server;
 
-/** A data directory cannot be used. The message names it and says what to do. */
+/** Thrown if a data directory cannot be used. The message gives the directory and a remedy. */
 public final class DataDirectoryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message directory, reason, ways out
-     */
+    /** @param message the directory, the reason and the remedies */
     public DataDirectoryException(String message) {
         super(message);
     }

@@ -11,15 +11,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files below a directory take. Whatever cannot be read is left out: a {@code lost+found} that belongs to root, and files that
- * are removed meanwhile.
+ * Computes the total size of the files below a directory. Unreadable entries are skipped, such as a {@code lost+found}
+ * owned by root, or files deleted during the walk.
  */
 final class DirectorySize extends SimpleFileVisitor<Path> {
     private long bytes;
 
     private DirectorySize() {}
 
-    /** Links are followed, as data directories are often put on other disks by them. */
+    /** Returns the size in bytes. Follows symbolic links, which often point data directories to other disks. */
     static long of(Path directory) throws IOException {
         DirectorySize size = new DirectorySize();
         Files.walkFileTree(directory, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, size);

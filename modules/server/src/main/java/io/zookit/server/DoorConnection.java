@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection between a client and the server in one process: two ends, each of which takes what the other one sends. Everything is taken on
- * one thread, the transport's, and in the order in which it was sent.
+ * An in-process connection between a client and the server. Each of its two ends receives what the other sends. All
+ * bytes are delivered in order, on the transport's thread.
  *
- * <p>An end that does not take what it gets is not heard either, until it does. When one of them closes, the other still gets what was sent
- * before, once; what it leaves then is dropped.
+ * <p>While an end has too many unconsumed bytes, what it sends is not delivered either. When one end closes, the bytes
+ * that it has already sent are offered to the other end once, and any that remain unconsumed are dropped.
  */
 final class DoorConnection {
     private static final Logger LOG = LoggerFactory.getLogger(DoorConnection.class);
-    /** An end that has left more than this is not heard. */
+    /** The number of unconsumed inbound bytes above which an end's own output is no longer delivered. */
     private static final long LEFT_BYTES_MAX = 64 * 1024;
 
     private final PeerFacts peer;
@@ -31,14 +31,14 @@ final class DoorConnection {
     private final Consumer<DoorConnection> ended;
     private final End client;
     private final End server;
-    // Only the thread of the transport, or the one that takes its place at the end, uses this.
+    // Accessed only by the transport's thread, or by the closing thread after that one has ended.
     private boolean gone;
 
     /**
-     * @param pipeline the server
-     * @param answers the client
-     * @param home runs tasks in order, on one thread
-     * @param ended hears when the connection is gone
+     * @param pipeline the server's handler for the connection
+     * @param answers the client's receiver
+     * @param home runs tasks in order on one thread
+     * @param ended called when the connection has closed
      */
     DoorConnection(
             PeerFacts peer,
@@ -54,12 +54,12 @@ final class DoorConnection {
         this.server = new End(null);
     }
 
-    /** What the client sends by, and closes. */
+    /** Returns the end through which the client sends bytes and closes the connection. */
     Connection clientEnd() {
         return client;
     }
 
-    /** Tells the server of the client. What the client sends from now on comes after that. */
+    /** Registers the connection with the server. Bytes sent after this call are delivered after the registration. */
     void open() {
         home.execute(() -> {
             if (!gone) {
@@ -68,7 +68,7 @@ final class DoorConnection {
         });
     }
 
-    /** The end of both ends. On the transport's thread, or when that has ended. */
+    /** Closes both ends. Call on the transport's thread, or after that thread has ended. */
     void end() {
         if (gone) {
             return;
@@ -79,7 +79,7 @@ final class DoorConnection {
         client.tellClosed();
     }
 
-    /** A receiver that fails costs its connection, and nothing else. */
+    /** Runs a receiver callback. An exception closes only this connection. */
     private void guarded(Runnable step) {
         try {
             step.run();
@@ -89,16 +89,18 @@ final class DoorConnection {
         }
     }
 
-    /** One end: what is sent by it goes to the other one's receiver. */
+    /** One end of the connection. Bytes sent through it go to the other end's receiver. */
     private final class End implements Connection {
         private @Nullable ByteReceiver receiver;
-        /** What the other end has sent, and this one's receiver has not taken. Guarded by itself, as is the number of bytes. */
+        /**
+         * Bytes from the other end that the receiver has not consumed. Its monitor guards it and the next two fields.
+         */
         private final Deque<ByteBuffer> incoming = new ArrayDeque<>();
 
         private long incomingBytes;
         private boolean offerAsked;
         private volatile boolean closing;
-        // The rest belongs to the transport's thread.
+        // The remaining fields are accessed only by the transport's thread.
         private boolean stopped;
         private boolean heldBack;
 

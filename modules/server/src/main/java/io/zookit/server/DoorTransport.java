@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of a server, with a further door for clients within its process. The pipeline sees no difference: their bytes come on the
- * transport's own thread as well. They need no port, so it does not matter which ones there are, and by what way others have to come.
+ * A transport wrapper that adds in-process client connections. The pipeline treats them like network connections,
+ * because their bytes also arrive on the transport's thread. They need no port, so they work regardless of which ports
+ * are open and whether those require TLS.
  */
 final class DoorTransport implements Transport {
     private final Transport transport;
@@ -27,12 +28,12 @@ final class DoorTransport implements Transport {
     }
 
     /**
-     * Connects a client within this process.
+     * Opens an in-process connection.
      *
-     * @param peer where it is, for the pipeline
-     * @param answers takes what the server sends, on the transport's thread
-     * @return the client's end
-     * @throws ServerBusyException when no clients are taken now
+     * @param peer the peer information to give to the pipeline
+     * @param answers receives the bytes that the server sends, on the transport's thread
+     * @return the client's end of the connection
+     * @throws ServerBusyException if the server is not accepting clients
      */
     Connection connect(PeerFacts peer, ByteReceiver answers) {
         ConnectionHandler handler = pipeline;
@@ -42,7 +43,7 @@ final class DoorTransport implements Transport {
         DoorConnection connection = new DoorConnection(peer, handler, answers, transport, open::remove);
         open.add(connection);
         if (closed) {
-            // It came while the door was being closed, and may have been missed.
+            // A concurrent close may have missed this connection.
             open.remove(connection);
             throw new ServerBusyException("the server stops");
         }
@@ -83,7 +84,7 @@ final class DoorTransport implements Transport {
     public void close() {
         closed = true;
         transport.close();
-        // Its thread has ended, so this one takes its place.
+        // The transport's thread has ended, so the connections can be closed on this thread.
         List.copyOf(open).forEach(DoorConnection::end);
     }
 }

@@ -5,15 +5,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Asks a running server a four-letter word: what the scripts use to tell its status. */
+/** Sends a four-letter command to a running server. The scripts use this to query its status. */
 final class FourLetterWord {
     private static final int TIMEOUT_MILLIS = 5_000;
 
     private FourLetterWord() {}
 
     /**
-     * @return everything the server answered
-     * @throws IOException when there is no answer in time
+     * Sends the command and returns the complete response.
+     *
+     * @throws IOException if the server does not respond in time
      */
     static String ask(String host, int port, String word) throws IOException {
         try (Socket socket = new Socket()) {

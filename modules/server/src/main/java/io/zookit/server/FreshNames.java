@@ -3,9 +3,9 @@ package io.zookit.server;
 import java.security.Security;
 
 /**
- * Has Java forget the addresses of hosts after a second. It keeps them for half a minute by default, and for ten seconds that a name is unknown: for
- * so long a member whose address has changed, as that of a pod does with each start, would not be found. Other values in
- * Java's security settings count.
+ * Reduces the JVM's DNS cache TTL to one second. By default the JVM caches successful lookups for 30 seconds and failed
+ * ones for 10. For that long, a member would be unreachable after its address changes, as a pod's does on every
+ * restart. Non-default values in the Java security settings are left unchanged.
  */
 final class FreshNames {
     private static final String FOUND = "networkaddress.cache.ttl";
@@ -15,7 +15,7 @@ final class FreshNames {
 
     private FreshNames() {}
 
-    /** Before the first name is looked up: Java reads them once. */
+    /** Sets the TTLs. Must be called before the first DNS lookup, because the JVM reads them only once. */
     static void lookUp() {
         if (Security.getProperty(FOUND) == null) {
             Security.setProperty(FOUND, SECOND);

@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 
 /**
- * The name of this machine, told without a wait. The name servers are asked once, by a thread of its own, because a resolver that does
- * not answer takes many seconds; until it has answered, the name is the one that the system has by itself.
+ * Provides the host name of this machine without blocking. The DNS lookup runs once, on a separate thread, because an
+ * unresponsive resolver can take many seconds. Until it completes, the kernel's host name is used.
  */
 final class HostName {
     private static final Path KERNEL_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -18,16 +18,16 @@ final class HostName {
     private volatile String name;
 
     /**
-     * @param known the name that needs no lookup
-     * @param lookup the full name; may take long
-     * @param threads makes the thread of the lookup; it ends with the lookup, and nothing waits for it
+     * @param known the name that is available without a lookup
+     * @param lookup returns the fully qualified name; may block
+     * @param threads creates the lookup thread, which ends after the lookup and is never joined
      */
     HostName(String known, Supplier<String> lookup, ThreadFactory threads) {
         this.name = known;
         threads.newThread(() -> name = lookup.get()).start();
     }
 
-    /** The name of the machine this process runs on. */
+    /** Starts looking up the name of the local machine. */
     static HostName ofMachine(ThreadFactory threads) {
         String known = known();
         return new HostName(known, () -> lookedUp(known), threads);
@@ -49,7 +49,7 @@ final class HostName {
         }
     }
 
-    /** The best name so far. Any thread. */
+    /** Returns the result of the lookup if it has completed, otherwise the initial name. Thread-safe. */
     String name() {
         return name;
     }

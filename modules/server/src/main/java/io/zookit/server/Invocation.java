@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server's command line says. Read by hand, although tools of this project have a library for it: as a module beside the server that one
- * would lengthen every start, also those without any option.
+ * The parsed command line of the server. The tools use a library for this, but the server parses by hand, because one
+ * more module on the module path would slow every startup, even without options.
  */
 final class Invocation {
     private static final String PLUGINS = "--plugins";
@@ -43,9 +43,9 @@ final class Invocation {
     private Invocation() {}
 
     /**
-     * Takes options, anywhere in the line, from the arguments for the configuration.
+     * Separates the options, which may appear in any position, from the configuration arguments.
      *
-     * @throws IllegalArgumentException when an option is unknown, is there twice or has no fitting value; says so
+     * @throws IllegalArgumentException if an option is unknown, repeated or lacks a valid value
      */
     static Invocation read(String... words) {
         Invocation invocation = new Invocation();
@@ -121,29 +121,29 @@ final class Invocation {
         return options.containsKey(LIST_PLUGINS);
     }
 
-    /** Where the plugins are; null when the line does not say. */
+    /** Returns the plugin directory, or null if none was given. */
     @Nullable
     String plugins() {
         return options.get(PLUGINS);
     }
 
-    /** The four-letter word to ask; null when a server is to be started. */
+    /** Returns the four-letter command to send, or null if none was given. */
     @Nullable
     String word() {
         return options.get(WORD);
     }
 
-    /** The host to ask. */
+    /** Returns the host to which the four-letter command is sent. */
     String host() {
         return options.getOrDefault(HOST, "127.0.0.1");
     }
 
-    /** The port to ask. */
+    /** Returns the port to which the four-letter command is sent. */
     int port() {
         return port;
     }
 
-    /** What is no option: the configuration file, or what stands for one. */
+    /** Returns the positional arguments: the configuration file, or the values that replace it. */
     List<String> arguments() {
         return arguments;
     }

@@ -20,23 +20,23 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
-/** The command line of the server: what the scripts of a distribution start. */
+/** The server's command-line entry point, which the scripts of a distribution start. */
 public final class Main {
-    /** Stopped as asked. */
+    /** The server was shut down on request. */
     static final int EXIT_NORMAL = 0;
-    /** Failed for an unforeseen reason, or because the machine or the network is not ready: another try may go well. */
+    /** An unexpected failure occurred, or the machine or network is not ready. A restart may succeed. */
     static final int EXIT_FAILED = 1;
-    /** The command line, the configuration or a plugin is wrong. */
+    /** The command line, the configuration or a plugin is invalid. */
     static final int EXIT_INVALID = 2;
     /** The data directory cannot be used. */
     static final int EXIT_NO_DATA_ACCESS = 3;
 
-    /** Where the scripts say that the plugins are. */
+    /** The system property through which the scripts pass the plugin directory. */
     private static final String PLUGINS_PROPERTY = "zookit.plugins";
 
     private Main() {}
 
-    /** Runs the server until it is stopped, and ends the process with the exit code. */
+    /** Runs the server until it stops, then exits the process with the corresponding exit code. */
     public static void main(String[] args) {
         System.exit(execute(args));
     }
@@ -93,13 +93,16 @@ public final class Main {
         Config config = Config.read(invocation.arguments(), properties);
         PluginSource plugins = PluginSource.read(pluginSource(invocation, properties));
         FreshNames.lookUp();
-        // Java finds its source of random numbers at the first use, which would otherwise wait for the log.
+        // Initialize the JVM's random source now, in parallel with logging setup, rather than on first use.
         new SecureRandom().nextInt();
         logging.await();
         serve(config, plugins);
     }
 
-    /** What an operator reads at the end: the reason, or where an unforeseen failure comes from, which its message alone rarely says. */
+    /**
+     * Returns the error text for the operator: the message of an expected failure, or the stack trace of an unexpected
+     * one, whose message alone rarely identifies the cause.
+     */
     static String text(Exception failure) {
         boolean unforeseen = failure instanceof RuntimeException
                 && !(failure instanceof ServerFailedException)
@@ -113,7 +116,7 @@ public final class Main {
         return trace.toString();
     }
 
-    /** What a service manager goes by: it starts the server again after {@link #EXIT_FAILED} alone. */
+    /** Returns the exit code for a failure. A service manager restarts the server only after {@link #EXIT_FAILED}. */
     static int exitCode(Exception failure) {
         if (isRefusal(failure)) {
             return isOfSurroundings(failure) ? EXIT_FAILED : EXIT_INVALID;
@@ -132,8 +135,8 @@ public final class Main {
     }
 
     /**
-     * Whether the configuration may well be right, and a name service, a network address, a port or another server was not there yet. A file that is
-     * not there is a matter of the configuration.
+     * Returns whether the failure may be transient because DNS, a network address, a port or another server was not
+     * available yet. A missing file is treated as a configuration error.
      */
     private static boolean isOfSurroundings(Exception failure) {
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {

@@ -3,8 +3,8 @@ package io.zookit.server;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * A part of a start that needs nothing of what is done at the same time. Most of a first start is Java loading classes, which a second processor can
- * share.
+ * A background task for an independent part of startup. The first startup in a JVM is dominated by class loading, which
+ * a second processor can do in parallel.
  */
 final class Meanwhile {
     private final Thread thread;
@@ -13,14 +13,14 @@ final class Meanwhile {
         this.thread = thread;
     }
 
-    /** Begins the part on a thread of its own. */
+    /** Starts the task on a new thread. */
     static Meanwhile run(ThreadFactory threads, Runnable part) {
         Thread thread = threads.newThread(part);
         thread.start();
         return new Meanwhile(thread);
     }
 
-    /** Waits until the part is done. */
+    /** Waits uninterruptibly until the task has finished. */
     void await() {
         boolean interrupted = false;
         while (thread.isAlive()) {

@@ -6,7 +6,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says in one line what everyone may do who reaches this server over the network, so that an operator sees it at each start. */
+/**
+ * Builds the one-line security exposure summary that is logged at every startup. It lists what anyone with network
+ * access to the server can do.
+ */
 final class Openness {
     private static final String OPEN = "open to everyone who reaches this server: ";
     private static final String PAGE = " (docs/security.md says how to close it)";
@@ -15,9 +18,9 @@ final class Openness {
     private Openness() {}
 
     /**
-     * Puts the line together.
+     * Returns the summary.
      *
-     * @param clients where clients connect
+     * @param clients the address on which the server accepts clients
      */
     static String text(Config config, InetSocketAddress clients) {
         List<String> open = new ArrayList<>();

@@ -22,28 +22,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the configuration says about the pipeline. */
+/** Derives the pipeline's options from the configuration. */
 final class PipelineSettings {
     private static final int REQUESTS_MIN = 4;
     private static final int REQUESTS_MAX = 1 << 20;
-    /** Without much data: room for some snapshots of it, and for many thousand deletions. */
+    /** The default free-space floor for a small tree: enough for a few snapshots and many thousands of deletions. */
     private static final long FREE_SPACE_BYTES_MIN = 16L << 20;
 
-    /** The part of the heap that answers may take while clients do not read them. */
+    /** By default, responses that clients have not read yet may use up to 1/4 of the heap. */
     private static final int UNREAD_HEAP_SHARE = 4;
 
-    /** The part of the heap for the last changes: those of many seconds, as a client needs that looks for another server. */
+    /**
+     * The history of recent changes may use 1/128 of the heap. That covers many seconds, enough for a client to
+     * reconnect to another server.
+     */
     private static final int CHANGES_HEAP_SHARE = 128;
 
     private static final int AUTH_TIMEOUT_MILLIS = 5_000;
-    /** An election takes less, so clients that can write after it are not sent to read only. */
+    /** Longer than a normal election, so that an election alone does not move clients to read-only mode. */
     private static final int READ_ONLY_AFTER_MILLIS_MIN = 2_000;
 
     private PipelineSettings() {}
 
-    /**
-     * @param machine what the words tell of the process and its machine
-     */
+    /** @param machine the process and host information that four-letter commands report */
     static PipelineOptions of(Config config, Machine machine) {
         int requests = powerOfTwo(requestsInFlight(config));
         boolean purges = config.autopurgePurgeIntervalHours() > 0;
@@ -145,7 +146,7 @@ final class PipelineSettings {
                 .toList();
     }
 
-    /** A floor that was chosen is kept to the byte; the default one fits the data. */
+    /** Returns the free-space floor. A configured value is used exactly; the default scales with the data size. */
     private static FreeSpaceFloor freeSpaceFloor(Config config) {
         long bytes = config.number("limits.freeSpaceFloorBytes");
         return config.entry("limits.freeSpaceFloorBytes").isPresent()
@@ -153,7 +154,7 @@ final class PipelineSettings {
                 : new FreeSpaceFloor(FREE_SPACE_BYTES_MIN, bytes);
     }
 
-    /** Stale requests are looked for only when requests are throttled. */
+    /** Returns the checks for stale requests. They apply only if request throttling is enabled. */
     private static Staleness staleness(Config config) {
         boolean drops =
                 whole(config, "request_throttle_max_requests") > 0 && config.flag("request_throttle_drop_stale");
@@ -162,7 +163,10 @@ final class PipelineSettings {
                 drops && config.flag("request_stale_latency_check"));
     }
 
-    /** With weights the numbers of tokens are meant for new sessions that all servers know, and no kind of session weighs less than a local one. */
+    /**
+     * Returns the connection rate limit. With weights enabled, the configured token counts are in units of new global
+     * sessions, and no kind of session weighs less than a local one.
+     */
     private static ConnectionRate connectionRate(Config config) {
         boolean weighted = config.flag("connection_throttle_weight_enabled");
         int local = whole(config, "connection_throttle_local_session_weight");
@@ -191,7 +195,10 @@ final class PipelineSettings {
         return Math.toIntExact(config.number(key));
     }
 
-    /** The words of the list, and {@code isro} where a server may serve readers alone: clients ask it to find one that takes writes. */
+    /**
+     * Returns the enabled four-letter commands: the whitelist, plus {@code isro} if read-only mode is enabled. Clients
+     * send {@code isro} to find a server that accepts writes.
+     */
     static Set<String> words(Config config) {
         Stream<String> listed =
                 config.text("4lw.commands.whitelist").stream().flatMap(list -> Stream.of(list.split(",")));

@@ -4,7 +4,7 @@ import io.zookit.kernel.InstalledPlugin;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Prints the installed plugins, one a line. */
+/** Prints the installed plugins, one per line. */
 final class PluginTable {
     private static final String LINE = "%-10s %-12s %-48s %-32s %s%n";
 
@@ -19,7 +19,7 @@ final class PluginTable {
         out.flush();
     }
 
-    /** A server that finds a chosen id twice does not start, so neither of the two is chosen. */
+    /** Returns the CHOSEN column. If two plugins have a selected id, startup fails and neither is used. */
     private static String choice(InstalledPlugin plugin, List<InstalledPlugin> plugins) {
         if (!plugin.chosen()) {
             return "-";

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers four-letter words on the client port while the stored state is being read. With much data that takes long, and a probe that gets no
- * answer to {@code ruok} takes the server for dead and starts it again, from the beginning. Other connections are closed: clients try again.
+ * Responds to four-letter commands on the client port while the server recovers its stored state. Recovering a large
+ * tree takes a long time, and a liveness probe that gets no response to {@code ruok} would restart the server, and with
+ * it the recovery. Other connections are closed, and their clients retry.
  */
 final class RecoveryPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryPort.class);
@@ -35,11 +36,11 @@ final class RecoveryPort implements AutoCloseable {
     private final Thread thread;
 
     /**
-     * Opens the port if the state is not there by then.
+     * Creates a listener that opens the port only if recovery is still running after a delay.
      *
-     * @param afterMillis most starts are over sooner, and need no port
-     * @param words which are answered
-     * @param progress one line for people
+     * @param afterMillis the delay; most startups finish sooner and need no listener
+     * @param words the enabled four-letter commands
+     * @param progress supplies a one-line, human-readable progress report
      */
     RecoveryPort(
             long afterMillis,
@@ -58,7 +59,7 @@ final class RecoveryPort implements AutoCloseable {
         thread.start();
     }
 
-    /** Where it listens, once it does. */
+    /** Waits until the port is open and returns its address. */
     InetSocketAddress bound() {
         return (InetSocketAddress) port.join().getLocalSocketAddress();
     }
@@ -80,7 +81,7 @@ final class RecoveryPort implements AutoCloseable {
                 answer(opened);
             }
         } catch (IOException closed) {
-            // The transport opens the port in a moment, and says what is wrong with it.
+            // The transport binds the same port shortly, and reports any problem with it.
             LOG.debug("no words are answered on {} during the recovery: {}", address, closed.getMessage());
             port.completeExceptionally(new UncheckedIOException(closed));
         }
@@ -111,7 +112,7 @@ final class RecoveryPort implements AutoCloseable {
         return word.equals("ruok") ? "imok" : NOT_SERVING + progress.get() + "\n";
     }
 
-    /** The state is there. The port is free when this returns. */
+    /** Stops the listener at the end of recovery. The port is free when this method returns. */
     @Override
     public void close() {
         recovered.countDown();

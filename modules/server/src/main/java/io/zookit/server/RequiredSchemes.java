@@ -5,14 +5,14 @@ import io.zookit.kernel.StartException;
 import io.zookit.spi.auth.AuthScheme;
 import java.util.List;
 
-/** Whether clients can do what they must. */
+/** Checks that the authentication schemes required of clients are available. */
 final class RequiredSchemes {
     private RequiredSchemes() {}
 
     /**
-     * Refuses a configuration by which no client could ever ask for anything.
+     * Rejects a configuration under which no client could ever authenticate.
      *
-     * @throws StartException when a scheme that clients must authenticate by is not among the chosen ones
+     * @throws StartException if no selected plugin provides a required scheme
      */
     static void check(Config config, List<AuthScheme> chosen) {
         List<String> names = chosen.stream().map(AuthScheme::scheme).toList();

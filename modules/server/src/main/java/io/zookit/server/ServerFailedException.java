@@ -2,13 +2,11 @@ package io.zookit.server;
 
 import org.jspecify.annotations.Nullable;
 
-/** A server stopped by itself, because going on could have lost data. The cause says why. */
+/** Thrown if a server stopped itself because continuing could have lost data. The cause gives the reason. */
 public final class ServerFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param cause what went wrong
-     */
+    /** @param cause the failure that stopped the server */
     public ServerFailedException(@Nullable Throwable cause) {
         super("the server stopped by itself: " + cause, cause);
     }

@@ -14,20 +14,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Which of the configured servers this one is, and where its clients find it.
+ * The id of this server and the addresses on which it accepts clients.
  *
- * @param serverId the number in the file {@code myid}; a server without an ensemble is 1
- * @param clients where to listen for clients; empty when they come by TLS alone
- * @param secureClients where to listen for clients by TLS
+ * @param serverId the id in the {@code myid} file, or 1 for a standalone server
+ * @param clients the plaintext listen address; empty if clients must use TLS
+ * @param secureClients the TLS listen address, if there is one
  */
 record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Optional<InetSocketAddress> secureClients) {
     private static final long STANDALONE_SERVER_ID = 1;
 
     /**
-     * Finds out. A name that is not known is said at once, before the stored data is read, which may take long.
+     * Determines the identity. Host names are resolved here, so that an unknown one fails startup before recovery,
+     * which may take a long time.
      *
-     * @throws DataDirectoryException when the number cannot be read
-     * @throws TransportException when a host name cannot be resolved
+     * @throws DataDirectoryException if the server id cannot be read
+     * @throws TransportException if a host name cannot be resolved
      */
     static ServerIdentity of(Config config) {
         Optional<InetSocketAddress> secure = config.secureClientPort().isPresent()
@@ -54,12 +55,15 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
         return new ServerIdentity(serverId, unless(secureAlone, address), secure);
     }
 
-    /** Nothing listens without TLS where the configuration has a port for TLS and no other. */
+    /** Returns the plaintext address, or empty if the configuration has only a TLS port. */
     private static Optional<InetSocketAddress> unless(boolean secureAlone, InetSocketAddress address) {
         return secureAlone ? Optional.empty() : Optional.of(address);
     }
 
-    /** For programs that embed a server: their configuration has read no file. */
+    /**
+     * Reads the server id from the myid file. Needed for embedded servers, whose configuration was built without
+     * reading files.
+     */
     private static long written(Path file) {
         try {
             return Long.parseLong(

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** The machine and the Java the server runs on, its configuration and its files, as the four-letter words tell of them. */
+/** Supplies the information on the host, JVM, configuration and data files that four-letter commands report. */
 final class ServerMachine implements Machine {
     private static final List<String> PROPERTIES = List.of(
             "java.version",
@@ -45,7 +45,7 @@ final class ServerMachine implements Machine {
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
     private static final int NO_PORT = -1;
     private static final int NO_SERVER_ID = 0;
-    /** The one election there is; the other three have been gone for long. */
+    /** The value of {@code electionAlg}. ZooKeeper has removed the other three algorithms. */
     private static final int ELECTION = 3;
 
     private final Config config;
@@ -57,12 +57,12 @@ final class ServerMachine implements Machine {
     private final Supplier<Map<String, List<Double>>> plugins;
 
     /**
-     * @param identity which of the configured servers this one is
-     * @param host the name of the machine
-     * @param systemProperties the properties of the process; only those without secrets are shown
-     * @param clients where clients connect, with the port that was really bound
-     * @param secureClients the same for the port that is for TLS alone
-     * @param plugins what plugins measure
+     * @param identity the id and addresses of this server
+     * @param host the host name
+     * @param systemProperties the system properties; secrets in them are not shown
+     * @param clients supplies the client address, with the port actually bound
+     * @param secureClients supplies the address of the TLS-only port
+     * @param plugins supplies the metric values that plugins have registered
      */
     ServerMachine(
             Config config,
@@ -152,7 +152,7 @@ final class ServerMachine implements Machine {
         return bytesBelow(files(config.dataLogDir()));
     }
 
-    /** Where the files are: tools that read the answer look for them there, and add no folder to it. */
+    /** Returns the storage's own subdirectory, because tools look for the files directly in the reported path. */
     private Path files(Path directory) {
         try {
             return StoredData.folder(directory.toAbsolutePath(), StorageComparison.storage(config));
@@ -177,7 +177,10 @@ final class ServerMachine implements Machine {
                 : UNKNOWN.openFiles();
     }
 
-    /** Java opens a file to count them, and fails as if it were broken where there is no descriptor left: then all are in use. */
+    /**
+     * Returns the number of open file descriptors. The JVM needs a descriptor to count them and throws an internal
+     * error if none is left, in which case the count equals the limit.
+     */
     static long openFiles(LongSupplier count, LongSupplier max) {
         try {
             return count.getAsLong();

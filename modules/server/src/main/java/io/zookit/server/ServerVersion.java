@@ -11,9 +11,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 
-/** What this server calls itself. */
+/** The version strings that the server reports. */
 final class ServerVersion {
-    /** The ZooKeeper release whose protocols and words we speak. Clients and tools read it as the version of the server. */
+    /**
+     * The ZooKeeper release whose protocols and commands are implemented. Clients and tools read it as the server's
+     * version.
+     */
     static final String PROTOCOL = "3.9.5";
 
     private static final String BUILD_FACTS = "build.properties";
@@ -22,20 +25,20 @@ final class ServerVersion {
 
     private ServerVersion() {}
 
-    /** What {@code zkServer.sh version} prints. */
+    /** Returns the output of {@code zkServer.sh version}. */
     static String line() {
         return "Zookit, version: " + own() + ", ZooKeeper protocol " + PROTOCOL;
     }
 
-    /** Our own version, {@code development} when the code is not packaged. */
+    /** Returns the Zookit version, or {@code development} if the code is not packaged. */
     static String own() {
         ModuleDescriptor descriptor = ServerVersion.class.getModule().getDescriptor();
         return descriptor == null ? "development" : descriptor.rawVersion().orElse("development");
     }
 
     /**
-     * The text behind {@code Zookeeper version:}, in the form of Apache's: monitors take the version up to the comma, and the date
-     * after {@code built on}.
+     * Returns the text that follows {@code Zookeeper version:}, in Apache ZooKeeper's format. Monitoring tools parse
+     * the version up to the comma and the date after {@code built on}.
      */
     static String text() {
         return PROTOCOL + "-zookit-" + own() + ", built on "

@@ -18,27 +18,27 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A server from its first moment to its last, for those who watch it. Any thread. */
+/** The monitoring and management view of a server, available from startup through shutdown. Thread-safe. */
 final class ServerWatch implements WatchedServer {
     private final RecoveryProgress recovery = new RecoveryProgress();
     private volatile @Nullable Inspection inspection;
     private volatile @Nullable StateAccess state;
     private volatile @Nullable DoorTransport door;
     private volatile List<PluginPages> pages = List.of();
-    /** Set when clients are let go: whether that was asked for, and why. */
+    /** The final liveness result, set when the server stops serving: whether the stop was requested, and its reason. */
     private volatile @Nullable Health end;
 
-    /** Is told how far the stored state has been read. */
+    /** Returns the tracker to which recovery reports its progress. */
     RecoveryProgress recovery() {
         return recovery;
     }
 
-    /** What the plugins show. Called before any of them is started. */
+    /** Sets the plugins' web pages. Called before any plugin is started. */
     void shows(List<PluginPages> all) {
         pages = all;
     }
 
-    /** Clients are taken in: from now on the pipeline tells. */
+    /** Records that the server accepts clients. From now on, queries are delegated to the pipeline. */
     void serves(Inspection running, StateAccess data, DoorTransport clients) {
         state = data;
         door = clients;
@@ -46,9 +46,9 @@ final class ServerWatch implements WatchedServer {
     }
 
     /**
-     * Clients are let go, for good.
+     * Records that the server has permanently stopped serving clients.
      *
-     * @param alive whether this was asked for
+     * @param alive true for a requested shutdown, false for a failure
      */
     void ends(String reason, boolean alive) {
         if (end == null) {

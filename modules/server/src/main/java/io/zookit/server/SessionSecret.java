@@ -18,9 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The secret that session passwords are made from. A server alone draws one and keeps it beside its data, so that clients can resume
- * their sessions after a restart, and no password can be worked out from a session id. The members of an ensemble have to have the
- * same one, so there it is a file of the operator's; without it they make the passwords that every server of the protocol knows.
+ * Provides the secret from which session passwords are derived.
+ *
+ * <p>A standalone server generates a secret and stores it with its data. Clients can then resume their sessions after a
+ * restart, and a password cannot be computed from the session id. All members of an ensemble need the same secret, so
+ * the operator supplies it in a file. Without that file they use ZooKeeper's publicly known derivation.
  */
 final class SessionSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SessionSecret.class);
@@ -32,9 +34,9 @@ final class SessionSecret {
     private SessionSecret() {}
 
     /**
-     * How this server makes and checks passwords.
+     * Returns the scheme by which this server creates and verifies session passwords.
      *
-     * @throws StartException when the configured file does not hold a secret, or is not used in a way there is
+     * @throws StartException if the secret file or {@code session.secretUse} is invalid
      */
     static SessionPasswords passwords(Config config, ValueStore values) {
         Optional<SessionPasswords> configured = configured(config);
@@ -75,7 +77,7 @@ final class SessionSecret {
         return SessionPasswords.compatible();
     }
 
-    /** Reads the secret kept beside the data, or draws and stores one when there is none yet. */
+    /** Reads the stored secret, or generates and stores one if there is none. */
     private static byte[] drawn(ValueStore values) {
         byte[] stored = values.get(NAME);
         if (stored != null) {
@@ -87,7 +89,7 @@ final class SessionSecret {
         return drawn;
     }
 
-    /** The content of a file, but for the ends of lines that editors leave at its end. */
+    /** Reads a secret file, ignoring trailing line breaks, which editors often add. */
     private static byte[] written(Path file) {
         byte[] bytes;
         try {

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the log name the plugin that keeps a thread of the running server waiting. It looks from outside, once a second: the threads only leave
- * word of which piece of their work they are at. What they wait for is not ended by that.
+ * A stall watchdog that logs which plugin is blocking a thread of the running server. Server threads only publish their
+ * current task, and the watchdog's own thread samples them once per second. It does not interrupt a blocked call.
  */
 final class StandstillWatch {
     static final int LOOK_MILLIS = 1_000;
@@ -27,14 +27,12 @@ final class StandstillWatch {
     private @Nullable Thread thread;
     private boolean ended;
 
-    /**
-     * @param log takes the lines
-     */
+    /** @param log receives the log messages */
     StandstillWatch(Consumer<String> log) {
         this.log = log;
     }
 
-    /** The same pages, with their answers watched. */
+    /** Wraps the pages so that their request handlers are monitored for stalls. */
     List<PluginPages> over(List<PluginPages> all) {
         return all.stream().<PluginPages>map(each -> new Watched(each, pages)).toList();
     }
@@ -51,15 +49,15 @@ final class StandstillWatch {
         }
     }
 
-    /** The same numbers, with the question for them watched. */
+    /** Wraps the supplier of plugin metrics so that its calls are monitored for stalls. */
     Supplier<Map<String, List<Double>>> over(Supplier<Map<String, List<Double>>> measured) {
         return () -> numbers.during(measured);
     }
 
     /**
-     * Begins to look, unless the server is closed already.
+     * Starts the watchdog thread, unless the server is already closed.
      *
-     * @param pieces what the other threads of the server are at
+     * @param pieces supplies the current tasks of the other server threads
      */
     synchronized void start(Standstills standstills, Supplier<Collection<Piece>> pieces, ThreadFactory threads) {
         if (!ended) {
@@ -79,11 +77,11 @@ final class StandstillWatch {
                 standstills.look(all).forEach(log);
             }
         } catch (InterruptedException ended) {
-            // The thread ends, which is all that was asked for.
+            // The interrupt is the request to stop.
         }
     }
 
-    /** Looks no more. Returns when the thread has ended, if there was one. */
+    /** Stops the watchdog and waits for its thread to end, if it was started. */
     synchronized void end() throws InterruptedException {
         ended = true;
         if (thread != null) {

@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Tells from one look at the server's threads to the next which of them come no further, and which plugin keeps them. Looks are counted, not
- * timed: a process that was paused has not been looked at meanwhile, and nothing in it has stood still. Of one thread.
+ * A stall detector that compares successive samples of the server's threads to find those that make no progress, and
+ * the plugin that blocks each. It counts samples instead of measuring time, so a pause of the whole process is not
+ * reported as a stall. Not thread-safe.
  */
 final class Standstills {
-    /** After how many looks a plugin is named; then after twice as many, and so on. */
+    /** The number of samples after which a stall is first reported. The report repeats whenever the count doubles. */
     static final int PATIENCE_LOOKS = 5;
 
     private final int lookMillis;
@@ -22,8 +23,8 @@ final class Standstills {
     private Map<Piece, Wait> waits = Map.of();
 
     /**
-     * @param lookMillis how much time is between two looks
-     * @param holding the plugin that a thread is in, and where; empty when it is in none
+     * @param lookMillis the interval between samples
+     * @param holding returns the plugin that a thread is executing and the code location, or empty if there is none
      */
     Standstills(int lookMillis, Function<Thread, Optional<String>> holding) {
         this.lookMillis = lookMillis;
@@ -31,16 +32,16 @@ final class Standstills {
     }
 
     /**
-     * @param looks at how many looks in a row the thread was at the same piece
-     * @param named at how many of them a plugin was named the last time; 0 for never
+     * @param looks the number of consecutive samples in which the thread was still in the same task
+     * @param named the sample count at the last report, or 0 if the stall was never reported
      */
     private record Wait(int looks, int named) {}
 
     /**
-     * Looks once.
+     * Processes one sample.
      *
-     * @param pieces what the threads are at now
-     * @return lines for the log
+     * @param pieces the current tasks of the threads
+     * @return the messages to log
      */
     List<String> look(Collection<Piece> pieces) {
         List<String> lines = new ArrayList<>();

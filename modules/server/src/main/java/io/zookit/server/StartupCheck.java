@@ -25,7 +25,10 @@ import java.util.Set;
  * @param joinProblems the reasons why the server would start but be rejected by the other members
  */
 public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
-    /** The storages whose emptiness shows in the data directories. Others may keep their data elsewhere, such as in a database. */
+    /**
+     * The storage plugins whose data directories show whether they are empty. Others may keep their data elsewhere,
+     * such as in a database.
+     */
     private static final Set<String> BUNDLED_STORAGES = Set.of("mapdb", "files", "memory");
 
     /** Validates the configuration and the plugins that it chooses. */

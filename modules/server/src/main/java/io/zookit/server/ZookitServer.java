@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running server. Several may run in one process; they share nothing.
+ * A running server. Several servers can run in one process, and share no state.
  *
  * <pre>{@code
  * Config config = Config.builder().dataDir(directory).build();
@@ -42,11 +42,11 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>All methods may be called by any thread.
+ * <p>Thread-safe.
  */
 public final class ZookitServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
-    /** After how long a start answers on the client port whether it lives. */
+    /** The duration of recovery after which the server starts responding to liveness probes on the client port. */
     private static final long RECOVERY_PORT_MILLIS = 1_000;
 
     private final ClosingStack running = new ClosingStack();
@@ -60,9 +60,9 @@ public final class ZookitServer implements AutoCloseable {
     private volatile Supplier<Optional<InetSocketAddress>> secureClientAddress = Optional::empty;
 
     private volatile Supplier<Role> role = () -> Role.LOOKING;
-    /** Set when they are made. */
+    /** Null until the plugins are created. */
     private volatile @Nullable Plugins plugins;
-    /** Why the server could not go on, once that is so. */
+    /** The failure that stopped the server, or null if there was none. */
     private volatile @Nullable Throwable reason;
 
     private ZookitServer(String name, AuditLog audit) {
@@ -73,14 +73,14 @@ public final class ZookitServer implements AutoCloseable {
     /**
      * Starts a server and waits until it accepts clients.
      *
-     * @param config from a file ({@link Config#read}) or made by a program ({@link Config#builder}); without a client port any free
-     *     one is taken
-     * @param plugins where the plugins come from
-     * @throws StartException when configuration or plugins are wrong; it names all reasons
-     * @throws DataDirectoryException when a data directory cannot be used
-     * @throws io.zookit.spi.storage.StorageException when the stored data cannot be opened or read
-     * @throws io.zookit.spi.transport.TransportException when the client address cannot be bound
-     * @throws ServerFailedException when the server could not go on before it accepted clients
+     * @param config the configuration, from {@link Config#read} or {@link Config#builder}; if it has no client port, a
+     *     free port is used
+     * @param plugins the source of the plugins
+     * @throws StartException if the configuration or the plugins are invalid; the exception lists all errors
+     * @throws DataDirectoryException if a data directory cannot be used
+     * @throws io.zookit.spi.storage.StorageException if the stored data cannot be opened or read
+     * @throws io.zookit.spi.transport.TransportException if the client address cannot be bound
+     * @throws ServerFailedException if the server had a fatal failure before it accepted clients
      */
     public static ZookitServer start(Config config, PluginSource plugins) {
         ZookitServer server = new ZookitServer(threadName(config), audit(config));
@@ -88,7 +88,7 @@ public final class ZookitServer implements AutoCloseable {
             server.run(config, plugins);
             return server;
         } catch (RuntimeException | Error failure) {
-            // Asked before anything is closed here, which may fail further parts.
+            // Read this before closing anything, because closing may cause further failures.
             Throwable reason = server.reason;
             if (reason == null) {
                 server.tellBlame(failure);
@@ -98,7 +98,7 @@ public final class ZookitServer implements AutoCloseable {
             if (reason == null) {
                 throw failure;
             }
-            // The start only met a server that was being closed.
+            // Startup failed only because an earlier failure was already shutting the server down.
             throw new ServerFailedException(reason);
         }
     }
@@ -176,7 +176,9 @@ public final class ZookitServer implements AutoCloseable {
         LOG.info("ready: {}, clients {}", plugins.consensus().mode(), addressesText());
     }
 
-    /** A transport makes its threads with their first task, which takes as long as the recovery of a small tree. */
+    /**
+     * Submits an empty task so that the transport creates its threads, which takes as long as recovering a small tree.
+     */
     private static void open(Transport transport) {
         try {
             transport.execute(() -> {});
@@ -193,7 +195,7 @@ public final class ZookitServer implements AutoCloseable {
         return secureAlone ? secure : "on " + clientAddress() + (secure.isEmpty() ? "" : ", " + secure);
     }
 
-    /** Reads the stored state. Those who ask meanwhile whether the server lives get an answer. */
+    /** Recovers the stored state and builds the pipeline, responding to liveness probes in the meantime. */
     private Pipeline recovered(
             Config config,
             ServerIdentity identity,
@@ -257,19 +259,19 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * The address clients connect to, with the port that was really bound. A reconfiguration of an ensemble may change it. Where the
-     * configuration has a port for TLS and no other, it is that one.
+     * Returns the client address, with the port actually bound. Reconfiguring an ensemble may change it. If only a TLS
+     * port is configured, this is the TLS address.
      */
     public InetSocketAddress clientAddress() {
         return clientAddress.get();
     }
 
-    /** The address of the port for clients by TLS alone; empty without {@code secureClientPort}. */
+    /** Returns the address of the TLS-only client port, or empty if {@code secureClientPort} is not set. */
     public Optional<InetSocketAddress> secureClientAddress() {
         return secureClientAddress.get();
     }
 
-    /** A connect string for clients on this machine, such as {@code 127.0.0.1:2181}. */
+    /** Returns a connect string for clients on this machine, such as {@code 127.0.0.1:2181}. */
     public String connectString() {
         InetSocketAddress clients = clientAddress();
         String host = clients.getAddress().isAnyLocalAddress()
@@ -279,14 +281,16 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * What this server is to its clients at the moment: leading, also without an ensemble; following or observing; or looking for a
-     * leader, which is when none or only those that just read are served.
+     * Returns the server's current role. A standalone server is LEADING. A server that is LOOKING for a leader serves
+     * either no clients or only read-only ones. A stopped server also returns LOOKING.
      */
     public Role role() {
         return stopped.isDone() ? Role.LOOKING : role.get();
     }
 
-    /** Whether the server has stopped, because it was asked to or by itself; {@link #awaitStop} tells which. */
+    /**
+     * Returns whether the server has stopped, on request or after a failure. {@link #awaitStop} distinguishes the two.
+     */
     public boolean isStopped() {
         return stopped.isDone();
     }
@@ -294,7 +298,7 @@ public final class ZookitServer implements AutoCloseable {
     /**
      * Waits until the server has stopped.
      *
-     * @throws ServerFailedException when it stopped because it could not go on
+     * @throws ServerFailedException if it stopped because of a failure
      */
     public void awaitStop() {
         try {
@@ -304,20 +308,25 @@ public final class ZookitServer implements AutoCloseable {
         }
     }
 
-    /** Names the plugin in which a start has failed. What is wrong with a configuration says so itself, and the caller gets the failure. */
+    /**
+     * Logs the plugin that caused a startup failure. Configuration errors are not logged here, because their message
+     * already names the cause and the caller receives it.
+     */
     private void tellBlame(Throwable failure) {
         if (!(failure instanceof StartException)) {
             blamed(failure).ifPresent(plugin -> LOG.error("the start failed{}: {}", plugin, failure.toString()));
         }
     }
 
-    /** Goes behind the word failed; empty when no plugin is to blame. */
+    /**
+     * Returns the phrase that names the responsible plugin after "failed" in a log message, or empty if there is none.
+     */
     private Optional<String> blamed(Throwable failure) {
         Plugins made = plugins;
         return made == null ? Optional.empty() : made.blamedFor(failure).map(" by a fault of the plugin "::concat);
     }
 
-    /** The server cannot go on: nothing more is acknowledged, and everything is closed by a thread of its own. */
+    /** Handles a fatal failure. The server acknowledges nothing further, and a new thread closes all components. */
     private void fail(String where, Throwable cause) {
         reason = cause;
         LOG.error(
@@ -328,7 +337,7 @@ public final class ZookitServer implements AutoCloseable {
         try {
             new NamedThreads(name, "stop").newThread(() -> closeAfter(cause)).start();
         } catch (OutOfMemoryError noThread) {
-            // What is open goes with the process, which ends when this is known.
+            // Report the failure without closing. The process then exits, which releases the resources.
             cause.addSuppressed(noThread);
             stopped.completeExceptionally(cause);
         }
@@ -339,7 +348,7 @@ public final class ZookitServer implements AutoCloseable {
         try {
             closeRunning();
         } catch (RuntimeException | Error further) {
-            // A storage may tell its first failure again, and nothing can be suppressed in itself.
+            // A storage may rethrow its first failure, and an exception cannot suppress itself.
             if (further != cause) {
                 cause.addSuppressed(further);
             }
@@ -358,8 +367,8 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * Stops the server: the ensemble goes on without it, then no more clients, then the pipeline, then the storage. Sessions stay for their
-     * timeout. Idempotent.
+     * Stops the server. It leaves the ensemble, disconnects its clients, and then closes the pipeline and the storage.
+     * Sessions remain valid until their timeout. Idempotent.
      */
     @Override
     public void close() {

@@ -1,11 +1,9 @@
 /**
- * The server as a whole: {@link io.zookit.server.ZookitServer} puts configuration, plugins and pipeline together, for the command
- * line ({@link io.zookit.server.Main}) and for programs that embed a server.
+ * The assembled server. {@link io.zookit.server.ZookitServer} combines the configuration, the plugins and the pipeline,
+ * for the command line ({@link io.zookit.server.Main}) and for applications that embed a server.
  *
- * <pre>
- *   Config ─► plugins (kernel) ─► storage opened ─► state recovered ─► consensus ─► transport ─► ready
- *             close runs the same way back
- * </pre>
+ * <p>Startup loads the plugins, opens the storage, recovers the state, and then starts the consensus and the transport.
+ * Shutdown leaves the ensemble first and closes the other components in reverse order.
  */
 @NullMarked
 package io.zookit.server;
