@@ -1,4 +1,4 @@
-/** Plugins: found, chosen, configured, made; and the order in which what has a life is closed. */
+/** The plugin kernel, which discovers, selects, configures and creates plugins, and closes them in order. */
 module io.zookit.kernel {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.config;

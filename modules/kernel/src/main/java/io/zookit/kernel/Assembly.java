@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One attempt to put a server's plugins together. */
+/** One attempt to select, discover, configure and create the plugins of a server. */
 final class Assembly {
     private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
 
@@ -29,22 +29,20 @@ final class Assembly {
     private final Surroundings surroundings;
     private final Set<PluginKind> kinds;
     private final List<Problem> problems = new ArrayList<>();
-    /** Of the last plugin that did not take its settings. */
+    /** The exception from the last plugin that rejected its settings. */
     private @Nullable SettingException refused;
 
     private final PluginNumbers numbers = new PluginNumbers();
     private final PluginBlame blame = new PluginBlame();
 
-    /**
-     * @param kinds which kinds are loaded; keys are judged only when that is all of them
-     */
+    /** @param kinds the kinds of plugin to load; configuration keys are validated only if all kinds are loaded */
     Assembly(Config config, Surroundings surroundings, Set<PluginKind> kinds) {
         this.config = config;
         this.surroundings = surroundings;
         this.kinds = kinds;
     }
 
-    /** Everything wrong or remarkable so far. */
+    /** Returns the errors, warnings and notes collected so far. */
     List<Problem> problems() {
         return problems;
     }
@@ -85,12 +83,15 @@ final class Assembly {
                 products, Plugins.installed(discovery, chosen.keySet()), numbers, blame, surroundings.serverName());
     }
 
-    /** Whether this is a server, and not a part of one for a tool. */
+    /** Returns whether all kinds are loaded, as for a server. A tool may load only some. */
     private boolean isWhole() {
         return kinds.size() == PluginKind.values().length;
     }
 
-    /** Says all that is wrong, and why where that is one thing: what a plugin has met may be no fault of the configuration. */
+    /**
+     * Returns an exception that lists all errors. If the only error is a plugin's rejection of its settings, that
+     * exception becomes the cause, because the underlying failure may not be a configuration error.
+     */
     StartException refusal(List<String> errors) {
         StartException refusal = new StartException(errors);
         if (errors.size() == 1 && refused != null) {

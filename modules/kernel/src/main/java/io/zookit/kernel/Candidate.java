@@ -5,14 +5,14 @@ import java.lang.module.ModuleDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider that was found and asked for its id.
+ * A discovered provider whose id is known.
  *
- * @param name its kind and id
+ * @param name the kind and id of the plugin
  * @param provider the provider
- * @param place where it was found
+ * @param place the location where it was found
  */
 record Candidate(PluginName name, PluginProvider<?> provider, String place) {
-    /** The module and its version, or the provider's class where there is no module. */
+    /** Returns the module name and version, or the provider's class name if it is not in a named module. */
     String module() {
         Module module = provider.getClass().getModule();
         return module.isNamed()
@@ -20,7 +20,7 @@ record Candidate(PluginName name, PluginProvider<?> provider, String place) {
                 : provider.getClass().getName();
     }
 
-    /** The version with a blank before it, or nothing when there is none. */
+    /** Returns the module version preceded by a space, or an empty string if there is none. */
     String version() {
         ModuleDescriptor descriptor = provider.getClass().getModule().getDescriptor();
         return descriptor == null
@@ -28,7 +28,7 @@ record Candidate(PluginName name, PluginProvider<?> provider, String place) {
                 : descriptor.rawVersion().map(version -> " " + version).orElse("");
     }
 
-    // A provider is found once, so each is equal to itself alone; also for the reason of PluginName.
+    // Each provider is discovered once, so identity suffices. Written by hand for startup time, as in PluginName.
     @Override
     public boolean equals(@Nullable Object other) {
         return this == other;

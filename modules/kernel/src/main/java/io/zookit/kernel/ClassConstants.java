@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds texts among the constants of a class, without loading it. A provider answers {@code id()} with a constant, so this tells which
- * providers could have the id of a chosen plugin while the code of all others stays asleep.
+ * Searches the constant pool of a class for strings without loading the class. A provider's {@code id()} returns a
+ * constant, so this finds the providers that could have a selected id without running code from any other plugin.
  */
 final class ClassConstants {
     private static final int MAGIC = 0xCAFEBABE;
@@ -19,10 +19,10 @@ final class ClassConstants {
     private ClassConstants() {}
 
     /**
-     * Whether a class has one of the texts.
+     * Returns whether the constant pool of a class may contain one of the strings.
      *
-     * @return also true when the class has constants of a kind that is not known here
-     * @throws IOException when the class cannot be read
+     * @return true if it does, or if the pool has an entry of an unknown type
+     * @throws IOException if the class file cannot be read
      */
     static boolean mayHold(ModuleReference module, String className, Set<String> texts) throws IOException {
         try (ModuleReader reader = module.open()) {
@@ -36,7 +36,7 @@ final class ClassConstants {
         }
     }
 
-    /** Reads the constant pool: the tags and lengths are those of the class file format (JVM specification, 4.4). */
+    /** Scans the constant pool. The tags and lengths are defined in section 4.4 of the JVM specification. */
     private static boolean mayHold(DataInputStream in, Set<String> texts) throws IOException {
         if (in.readInt() != MAGIC) {
             return false;
@@ -56,7 +56,7 @@ final class ClassConstants {
                 case 3, 4, 9, 10, 11, 12, 17, 18 -> in.skipNBytes(4);
                 case 5, 6 -> {
                     in.skipNBytes(8);
-                    // Numbers of eight bytes count twice.
+                    // Long and double constants occupy two pool entries.
                     index++;
                 }
                 default -> {

@@ -5,10 +5,11 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to be closed, in the order in which it was started. {@link #close} goes in reverse, closes everything whatever fails,
- * and happens once: a second caller waits for the first and finds nothing left. Any thread.
+ * A stack of resources that are closed in the reverse of their start order. {@link #close} closes all of them even if
+ * some fail, and does so only once: a concurrent caller waits for the first and then finds the stack empty.
+ * Thread-safe.
  *
- * <p>A thing is put on the stack before it is started, so that a start that fails half-way is cleaned up by the same close:
+ * <p>Push each resource before starting it, so that the same close cleans up after a partial startup:
  *
  * <pre>
  *   try {
@@ -22,23 +23,23 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ClosingStack implements AutoCloseable {
-    /** Something that ends a thing's life; must be safe when the thing was never started. */
+    /** An action that releases a resource. It must be safe to run even if the resource was never started. */
     @FunctionalInterface
     public interface Closing {
-        /** Closes. */
+        /** Releases the resource. */
         void close() throws Exception;
     }
 
     private final Deque<Closing> closings = new ArrayDeque<>();
     private boolean closed;
 
-    /** An empty stack. */
+    /** Creates an empty stack. */
     public ClosingStack() {}
 
     /**
-     * Puts on top what will be closed first.
+     * Pushes an action, which will run before all actions pushed earlier.
      *
-     * @throws IllegalStateException when the stack is closed already; then the caller still owns the thing
+     * @throws IllegalStateException if the stack is already closed; the caller then still owns the resource
      */
     public synchronized void push(Closing closing) {
         if (closed) {
@@ -48,9 +49,10 @@ public final class ClosingStack implements AutoCloseable {
     }
 
     /**
-     * Closes everything, the last first.
+     * Runs all actions, the most recently pushed first.
      *
-     * @throws RuntimeException the first failure, with the later ones suppressed in it; a checked one is wrapped, and an error stays one
+     * @throws RuntimeException the first failure, with later ones as suppressed exceptions; a checked exception is
+     *     wrapped, and an error is rethrown as it is
      */
     @Override
     public synchronized void close() {
@@ -67,15 +69,18 @@ public final class ClosingStack implements AutoCloseable {
     }
 
     /**
-     * Closes everything because of a failure.
+     * Runs all actions after a failure.
      *
-     * @param failure why; failures to close are suppressed in it
+     * @param failure the original failure, to which failures of the actions are added as suppressed exceptions
      */
     public synchronized void closeAfter(Exception failure) {
         closeAll(failure);
     }
 
-    /** A class that a plugin lacks, or memory that is used up, must not leave a port or a lock behind either. */
+    /**
+     * Runs all actions and returns the first failure. Errors are caught too, so that a missing plugin class or an
+     * exhausted heap does not leak a port or a lock.
+     */
     private @Nullable Throwable closeAll(@Nullable Throwable earlier) {
         closed = true;
         Throwable first = earlier;

@@ -5,12 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What to do about classes that were compiled for a newer Java than the one that is running. */
+/** Explains failures caused by classes that were compiled for a newer Java release than the running one. */
 final class CompiledFor {
-    /** As Java says it, for a module descriptor and for any other class. */
+    /** Matches the JVM's error messages, both for a module descriptor and for an ordinary class. */
     private static final Pattern VERSION =
             Pattern.compile("(?:Unsupported major.minor|\\(class file) version (\\d+)\\.\\d+");
-    /** The class files of Java 17 have version 61, and so on. */
+    /** The difference between a class file version and its Java release. For example, Java 17 has version 61. */
     private static final int BEFORE_JAVA_1 = 44;
 
     private CompiledFor() {}
@@ -18,8 +18,9 @@ final class CompiledFor {
     /**
      * Explains a failure to read a class.
      *
-     * @param message Java's own
-     * @return a clause and a sentence; empty when the version is not the reason
+     * @param message the JVM's error message
+     * @return a clause with the cause and a sentence with the remedy, or empty if the class file version is not the
+     *     cause
      */
     static Optional<String> newerJava(@Nullable String message) {
         Matcher version = VERSION.matcher(String.valueOf(message));

@@ -6,8 +6,9 @@ import io.zookit.spi.storage.Storage;
 import java.util.function.Supplier;
 
 /**
- * Makes a plugin's class loader the context class loader of a thread while code of the plugin runs. {@code ServiceLoader.load(type)},
- * {@code DriverManager}, JNDI, the XML factories and many libraries look there, and the server's own loader knows no plugin.
+ * Sets the thread's context class loader to a plugin's class loader while the plugin's code runs.
+ * {@code ServiceLoader.load(type)}, {@code DriverManager}, JNDI, the XML factories and many libraries use the context
+ * class loader, and the server's own loader cannot see plugin classes.
  */
 final class ContextLoader {
     private final ClassLoader loader;
@@ -16,7 +17,7 @@ final class ContextLoader {
         this.loader = loader;
     }
 
-    /** The one for code of a provider. */
+    /** Returns the instance for a provider's class loader. */
     static ContextLoader of(PluginProvider<?> provider) {
         return new ContextLoader(provider.getClass().getClassLoader());
     }
@@ -25,7 +26,7 @@ final class ContextLoader {
         return loader;
     }
 
-    /** Runs code of the plugin. */
+    /** Runs plugin code with the plugin's context class loader. */
     <T> T call(Supplier<T> code) {
         ClassLoader before = enter();
         try {
@@ -36,11 +37,11 @@ final class ContextLoader {
     }
 
     /**
-     * Makes the plugin's product.
+     * Creates the plugin instance.
      *
      * @param code calls the provider
-     * @return the product; a storage or an authentication scheme with a loader of its own enters it by itself, as the server's threads
-     *     call these
+     * @return the instance; a storage or authentication scheme that has its own class loader is wrapped so that calls
+     *     from server threads set the context class loader
      */
     Object make(Supplier<?> code) {
         Object product = call(code);
@@ -54,9 +55,9 @@ final class ContextLoader {
     }
 
     /**
-     * The plugin's loader is the thread's from here on.
+     * Sets the context class loader of the current thread to the plugin's loader.
      *
-     * @return what {@link #leave} wants to have; the pair costs two writes to memory, without an object for each call
+     * @return the previous loader, to pass to {@link #leave}; the two calls cost two memory writes and no allocation
      */
     ClassLoader enter() {
         Thread thread = Thread.currentThread();
@@ -65,7 +66,7 @@ final class ContextLoader {
         return before;
     }
 
-    /** The thread's loader is what it was. */
+    /** Restores the previous context class loader of the current thread. */
     static void leave(ClassLoader before) {
         Thread.currentThread().setContextClassLoader(before);
     }

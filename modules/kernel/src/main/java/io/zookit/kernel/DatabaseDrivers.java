@@ -5,18 +5,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Initialises the JDBC drivers that a plugin brings along. {@code DriverManager} looks for drivers once in the life of a process, in the
- * context class loader of the thread that happens to ask first, so that it would know those of one plugin at most. A driver registers
- * itself when its class is initialised, and {@code DriverManager} shows it only to code that sees the same class.
+ * Initializes the JDBC drivers that a plugin bundles. {@code DriverManager} searches for drivers only once per process,
+ * in the context class loader of the first thread that uses it, so it would find the drivers of at most one plugin. A
+ * driver registers itself when its class is initialized, and {@code DriverManager} exposes it only to code that sees
+ * the same class.
  */
 final class DatabaseDrivers {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseDrivers.class);
-    /** By name, as the kernel itself does not need the module {@code java.sql}. */
+    /** Referenced by name so that the kernel does not depend on the {@code java.sql} module. */
     private static final String SERVICE = "java.sql.Driver";
 
     private DatabaseDrivers() {}
 
-    /** Initialises the drivers of a plugin's layer. One that cannot be is left out with a warning: a jar may hold others than are used. */
+    /**
+     * Initializes the drivers in a plugin's layer. A driver that fails is skipped with a warning, because a jar may
+     * contain drivers that the plugin does not use.
+     */
     static void initialise(ModuleLayer layer, String place) {
         for (Module module : layer.modules()) {
             for (ModuleDescriptor.Provides provides : module.getDescriptor().provides()) {

@@ -5,10 +5,10 @@ import io.zookit.spi.Setting;
 import java.util.List;
 
 /**
- * What can be set of one plugin, for a reference.
+ * The settings that one plugin declares, for a configuration reference.
  *
- * @param kind what it is
- * @param id the name by which configuration chooses it
- * @param settings all it declares; each is written {@code <kind>.<id>.<name>}
+ * @param kind the kind of plugin
+ * @param id the name that selects the plugin in the configuration
+ * @param settings all declared settings; each has the key {@code <kind>.<id>.<name>}
  */
 public record DeclaredSettings(PluginKind kind, String id, List<Setting> settings) {}

@@ -19,16 +19,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the plugins of a source. For directories the rule is: descriptors say which kinds a directory holds, its name
- * {@code <kind>-<id>} says which plugin, and only running its code proves it. So code runs of
+ * Discovers the plugins of a source. For a plugin directory, the module descriptors give the kinds of plugin in it, and
+ * the directory name {@code <kind>-<id>} suggests the id. Only running the provider confirms the id. Code is therefore
+ * run from these directories:
  *
  * <ol>
- *   <li>directories whose name is that of a chosen plugin: in a well-kept installation these and no others;
- *   <li>directories whose name follows no convention, because they could hold a chosen plugin a second time;
- *   <li>directories that hold a module of one already loaded, because they are copies of it;
- *   <li>directories with a provider that could have the id of a chosen plugin ({@link ClassConstants}), whatever their name says;
- *   <li>all others of a kind, when a chosen plugin of that kind was not found: its directory has a misleading name, or the
- *       message should list what there is.
+ *   <li>those named after a selected plugin, which in a normal installation are the only ones loaded;
+ *   <li>those whose name does not follow the convention, because they could contain a duplicate of a selected plugin;
+ *   <li>those that contain the provider module of a loaded directory, because they are copies of it;
+ *   <li>those with a provider that could have a selected id (see {@link ClassConstants}), regardless of their name;
+ *   <li>all others of a kind, if a selected plugin of that kind was not found. Its directory may have a misleading
+ *       name, and otherwise the error message should list the installed plugins.
  * </ol>
  */
 final class Discovery {
@@ -46,11 +47,10 @@ final class Discovery {
     }
 
     /**
-     * Finds what is needed to find the wanted plugins.
+     * Discovers the selected plugins, loading as few others as possible.
      *
-     * @param wanted the chosen plugins
-     * @param problems where it is reported what is wrong with what was looked at; a fault of a plugin that is not wanted is a
-     *     warning
+     * @param wanted the selected plugins
+     * @param problems receives the problems found; a defect in a plugin that is not selected is only a warning
      */
     static Discovery find(PluginSource source, Set<PluginName> wanted, List<Problem> problems) {
         Discovery discovery = new Discovery(wanted, problems);
@@ -65,7 +65,7 @@ final class Discovery {
         return discovery;
     }
 
-    /** Finds everything there is, by running code of all plugins. */
+    /** Discovers all plugins, which runs code from each of them. */
     static Discovery findAll(PluginSource source, Set<PluginName> wanted, List<Problem> problems) {
         Discovery discovery = new Discovery(wanted, problems);
         discovery.add(source);
@@ -74,12 +74,14 @@ final class Discovery {
         return discovery;
     }
 
-    /** The providers that were found, wanted or not. */
+    /** Returns the providers that were found, whether selected or not. */
     List<Candidate> candidates() {
         return candidates;
     }
 
-    /** The provider of a plugin; where there are several that was reported, and the first stands for all. */
+    /**
+     * Returns the provider of a plugin. If there are duplicates, which have already been reported, returns the first.
+     */
     Optional<Candidate> candidate(PluginName name) {
         for (Candidate candidate : candidates) {
             if (candidate.name().equals(name)) {
@@ -89,12 +91,15 @@ final class Discovery {
         return Optional.empty();
     }
 
-    /** Whether a plugin seems to be there, but its directory, or all directories, could not be used, as has been reported. */
+    /**
+     * Returns whether a plugin appears to be installed but its directory, or the plugin root, is unusable. The problem
+     * has already been reported.
+     */
     boolean isBroken(PluginName name) {
         return broken.contains(name) || rootsUnusable;
     }
 
-    /** The plugins there are, as far as is known without running more code. */
+    /** Returns the installed plugins, as far as they can be determined without running more plugin code. */
     Set<PluginName> installed() {
         Set<PluginName> installed = new HashSet<>();
         for (Candidate candidate : candidates) {
@@ -106,7 +111,7 @@ final class Discovery {
         return installed;
     }
 
-    /** What is installed for a kind, for a message: {@code mapdb 1.2.0 (plugins/storage-mapdb), memory ...}. */
+    /** Lists the installed plugins of a kind for a message: {@code mapdb 1.2.0 (plugins/storage-mapdb), memory ...}. */
     String installedFor(PluginKind kind) {
         String list = candidates.stream()
                 .filter(candidate -> candidate.name().kind() == kind)
@@ -116,7 +121,7 @@ final class Discovery {
         return list.isEmpty() ? "nothing" : list;
     }
 
-    /** What to do to install a plugin: the beginning of a sentence. */
+    /** Returns the start of a sentence that explains how to install a plugin. */
     String wayToInstall() {
         return rootName.map(name -> "Add its jars under " + name + "/").orElse("Add its jar to the application");
     }
@@ -137,7 +142,7 @@ final class Discovery {
         }
     }
 
-    /** Reads the directories below a root, unless that was done before. */
+    /** Adds the directories below a root, reading them unless they were read in advance. */
     private void addDirectories(Path root, @Nullable ReadDirectories before) {
         rootName = Optional.of(PluginDirectory.name(root));
         if (serverLayer() == null) {
@@ -275,7 +280,7 @@ final class Discovery {
         }
         if (!Problem.errorsOf(problems.subList(before, problems.size())).isEmpty()) {
             directory.nameHint().ifPresent(broken::add);
-            // What is wrong with a plugin that is not chosen is no reason not to start.
+            // A defect in a plugin that is not selected must not prevent startup.
             boolean chosen = directory.nameHint().map(wanted::contains).orElse(true);
             if (!chosen) {
                 problems.subList(before, problems.size()).replaceAll(problem -> Problem.warning(problem.message()));

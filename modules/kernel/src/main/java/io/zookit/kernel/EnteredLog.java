@@ -3,7 +3,10 @@ package io.zookit.kernel;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.TransactionLog;
 
-/** The log of an {@link EnteredStorage}. Called for every write, so it makes no object for a call. */
+/**
+ * The context class loader wrapper for the log of an {@link EnteredStorage}. It is called for every write, so the write
+ * path allocates nothing.
+ */
 record EnteredLog(TransactionLog given, ContextLoader context) implements TransactionLog {
     @Override
     public long firstZxid() {

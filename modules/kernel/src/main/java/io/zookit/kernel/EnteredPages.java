@@ -9,12 +9,18 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pages of a plugin, which finds its own libraries while another plugin's thread has it answer. */
+/**
+ * A context class loader wrapper for a plugin's pages. It lets the plugin find its own libraries while it handles a
+ * request on another plugin's thread.
+ */
 record EnteredPages(String path, PluginPages pages, ContextLoader context) implements PluginPages {
     private static final Logger LOG = LoggerFactory.getLogger(EnteredPages.class);
     private static final Pattern PATH = Pattern.compile("/[A-Za-z0-9_-]+");
 
-    /** The pages of an exporter. A server does not depend on being watched: what is wrong with them is a line in the log. */
+    /**
+     * Returns the wrapped pages of an exporter. Invalid pages are logged and skipped, because a monitoring failure must
+     * not stop the server.
+     */
     static Optional<PluginPages> of(Candidate plugin, MetricsExporter exporter) {
         ContextLoader context = ContextLoader.of(plugin.provider());
         try {

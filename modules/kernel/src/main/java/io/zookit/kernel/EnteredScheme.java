@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authentication scheme whose exchanges, which may ask a directory or a database, find the plugin's own libraries. The other methods
- * are pure and run for every request, so they are passed on as they are.
+ * A context class loader wrapper for an authentication scheme. It lets exchanges, which may query a directory service
+ * or a database, find the plugin's own libraries. The methods that run for every request do no I/O and are delegated
+ * directly.
  */
 record EnteredScheme(AuthScheme given, ContextLoader context) implements AuthScheme {
     @Override
@@ -25,7 +26,7 @@ record EnteredScheme(AuthScheme given, ContextLoader context) implements AuthSch
     @Override
     public AuthExchange begin(PeerFacts peer) {
         AuthExchange exchange = context.call(() -> given.begin(peer));
-        // The pipeline denies a client for which there is none, and says so.
+        // Pass null through: the pipeline then denies the client and logs the cause.
         return exchange == null ? exchange : new EnteredExchange(exchange, context);
     }
 

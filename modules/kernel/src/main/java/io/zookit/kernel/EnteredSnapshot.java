@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot that an {@link EnteredStorage} writes. */
+/** The context class loader wrapper for a snapshot writer of an {@link EnteredStorage}. */
 record EnteredSnapshot(SnapshotWriter given, ContextLoader context) implements SnapshotWriter {
     @Override
     public void session(long id, int timeoutMillis) {

@@ -12,11 +12,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A storage that finds the plugin's own libraries from every thread of the server that calls it. */
+/** A context class loader wrapper that lets a storage find the plugin's own libraries on every server thread. */
 final class EnteredStorage implements Storage {
     private final Storage given;
     private final ContextLoader context;
-    /** The last one handed out: callers ask for the log at every write. Any thread may make it anew. */
+    /** The cached log wrapper, because callers fetch the log for every write. Any thread may replace it. */
     private volatile @Nullable EnteredLog log;
 
     EnteredStorage(Storage given, ContextLoader context) {
@@ -65,7 +65,7 @@ final class EnteredStorage implements Storage {
         return new Values(part(given.values(), "values"), context);
     }
 
-    /** Without this the server would fail later, at a place of its own. */
+    /** Rejects a null component at once. Otherwise the failure would occur later, in server code. */
     private <T> T part(@Nullable T part, String method) {
         if (part == null) {
             throw new StorageException(
@@ -173,7 +173,7 @@ final class EnteredStorage implements Storage {
         }
     }
 
-    /** A reader, whose records are read from files as they are asked for. */
+    /** The context class loader wrapper for a log reader, which reads its records from files on demand. */
     record Reader(LogReader given, ContextLoader context) implements LogReader {
         @Override
         public boolean next() {

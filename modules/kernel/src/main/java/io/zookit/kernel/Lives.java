@@ -6,13 +6,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and closes what implements {@link Lifecycle}. */
+/** Starts and closes metrics plugins and plugins that implement {@link Lifecycle}. */
 final class Lives {
     private static final Logger LOG = LoggerFactory.getLogger(Lives.class);
 
     private Lives() {}
 
-    /** Has a plugin closed with the server, whether it is started or not. */
+    /** Registers a plugin to be closed with the server, whether or not it gets started. */
     static void closeWith(Candidate plugin, Lifecycle living, ClosingStack running, PatientCalls calls) {
         ContextLoader context = ContextLoader.of(plugin.provider());
         running.push(
@@ -22,7 +22,7 @@ final class Lives {
     /**
      * Starts a plugin.
      *
-     * @throws StartException when it cannot start; says why
+     * @throws StartException if the plugin cannot start; the message gives the reason
      */
     static void start(Candidate plugin, Lifecycle living) {
         ClassLoader before = ContextLoader.of(plugin.provider()).enter();
@@ -42,9 +42,9 @@ final class Lives {
     }
 
     /**
-     * Starts a plugin that only looks at the server, which goes on without it, also while it has not started yet.
+     * Starts a metrics plugin. The server continues without it if it fails or is slow to start.
      *
-     * @param running gets what closes it, before it is started
+     * @param running receives the close action before the plugin is started
      */
     static void startWatching(
             Candidate plugin, Runnable start, Runnable close, ClosingStack running, PatientCalls calls) {
@@ -76,7 +76,10 @@ final class Lives {
         return refusal;
     }
 
-    /** The class of an exception often says more than its message: that of a missing file is the name of the file. */
+    /**
+     * Describes a failure with its class name, which is often more informative than the message. For a missing file,
+     * for example, the message is only the file name.
+     */
     private static String text(Throwable failure) {
         String message = failure.getMessage();
         String type = failure.getClass().getSimpleName();

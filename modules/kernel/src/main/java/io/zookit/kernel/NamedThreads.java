@@ -4,8 +4,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Makes daemon threads named {@code zookit-<server>-<role>}; from the second on with a number. The caller who asks for a thread ends and
- * joins it.
+ * Creates daemon threads named {@code zookit-<server>-<role>}, with a numeric suffix from the second thread on. The
+ * caller that requests a thread must stop and join it.
  */
 public final class NamedThreads implements ThreadFactory {
     private final String name;
@@ -13,7 +13,7 @@ public final class NamedThreads implements ThreadFactory {
 
     /**
      * @param serverName the server's name
-     * @param role what the threads do
+     * @param role the purpose of the threads
      */
     public NamedThreads(String serverName, String role) {
         this.name = "zookit-" + serverName + "-" + role;

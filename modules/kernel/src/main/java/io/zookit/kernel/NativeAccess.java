@@ -4,8 +4,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * Lets plugins load native libraries exactly where the server itself may: newer Java runtimes warn when code does so that was not
- * named at start, and the modules of a plugin cannot be named there. On runtimes that know no such permission this does nothing.
+ * Enables native access for plugin modules if it is enabled for the server. Newer JVMs warn when a module that is not
+ * listed on the command line loads a native library, and plugin modules cannot be listed there. Does nothing on JVMs
+ * without this restriction.
  */
 final class NativeAccess {
     private NativeAccess() {}

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Looks at a built plugin directory as a server would, and stricter: what a server only warns of, or would meet later, is a
- * problem here. The contract {@code PluginPackagingContract} of the TCK is made of this.
+ * Validates a built plugin directory more strictly than a server does. Anything that a server would only warn about, or
+ * would detect later, is an error here. The TCK's {@code PluginPackagingContract} is built on this class.
  */
 public final class PackagingCheck {
     private final PluginDirectory directory;
@@ -32,12 +32,12 @@ public final class PackagingCheck {
     }
 
     /**
-     * Checks a directory. Works in a program that runs from the class path too: then the server's modules are loaded once more, in
-     * a layer of their own.
+     * Validates a plugin directory. If the caller runs from the class path, the server's modules are loaded again in a
+     * separate module layer.
      *
-     * @param pluginDirectory with the plugin's jar and all it brings along
-     * @param workDirectory an empty directory for plugins that are made
-     * @return what is wrong, one a line; empty when the plugin can be shipped
+     * @param pluginDirectory the directory with the plugin's jar and its dependencies
+     * @param workDirectory an empty directory, used as the data directory of the plugins that are created
+     * @return one line for each problem; empty if the plugin is ready to ship
      */
     public static List<String> check(Path pluginDirectory, Path workDirectory) {
         if (PackagingCheck.class.getModule().getLayer() == null) {
@@ -144,7 +144,7 @@ public final class PackagingCheck {
                             config.dataLogDir(),
                             context.loader(),
                             new PluginNumbers())));
-            // Whatever has a life must be safe to close although it was never started.
+            // A closeable plugin must be safe to close even if it was never started.
             if (product instanceof AutoCloseable closeable) {
                 closeable.close();
             } else if (product == null) {

@@ -3,15 +3,18 @@ package io.zookit.kernel;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
-/** Calls to plugins that the server can do without. Each has a thread of its own, which is waited for no longer than a bounded time. */
+/**
+ * Makes time-limited calls to plugins that the server can run without. Each call runs on its own thread, and the caller
+ * waits only for a bounded time.
+ */
 final class PatientCalls {
     private final ThreadFactory threads;
     private final long patienceMillis;
     private final Consumer<String> log;
 
     /**
-     * @param patienceMillis how long a call may take before the server goes on
-     * @param log takes the line about one that takes longer
+     * @param patienceMillis the maximum time to wait for a call
+     * @param log receives a message for each call that takes longer
      */
     PatientCalls(ThreadFactory threads, long patienceMillis, Consumer<String> log) {
         this.threads = threads;
@@ -20,10 +23,10 @@ final class PatientCalls {
     }
 
     /**
-     * Has a plugin do something, and returns when it is done or when the time is up.
+     * Runs a plugin call and waits until it finishes or times out.
      *
-     * @param step what it is to do, such as {@code start}
-     * @return the thread that does it, which may still be at it
+     * @param step the name of the operation for the log message, such as "start"
+     * @return the thread that runs the call, which may still be running
      */
     Thread call(Candidate plugin, String step, Runnable work) {
         Thread thread = threads.newThread(work);

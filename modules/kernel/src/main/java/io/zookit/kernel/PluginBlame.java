@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Tells from a stack trace which plugin a thread was in: the one whose code was called last, with libraries of its own and those of Java
- * above it. A plugin that was only passed on the way, such as a transport whose thread works for the pipeline, is not meant.
+ * Attributes a stack trace to a plugin: the one with the innermost frame, ignoring library and JDK frames above it. A
+ * plugin that has called back into the server is not blamed, such as a transport whose thread is running the pipeline.
  */
 final class PluginBlame {
-    /** Exceptions made on purpose to lead in a circle are not worth more than this bound. */
+    /** Limits the walk along a chain of causes, which may be cyclic. */
     private static final int CAUSES_MAX = 20;
 
     private static final String SERVER = "io.zookit.";
@@ -21,7 +21,7 @@ final class PluginBlame {
         plugins.addAll(found);
     }
 
-    /** The plugin in which a failure began: {@code session/heap in plugins/session-heap}. */
+    /** Returns the plugin in which a failure originated, such as {@code session/heap in plugins/session-heap}. */
     Optional<String> of(Throwable failure) {
         Throwable first = failure;
         for (int depth = 0; depth < CAUSES_MAX && first.getCause() != null; depth++) {
@@ -30,7 +30,7 @@ final class PluginBlame {
         return of(first.getStackTrace());
     }
 
-    /** The plugin in which a thread is. */
+    /** Returns the plugin that a stack trace is executing. */
     Optional<String> of(StackTraceElement[] trace) {
         for (StackTraceElement frame : trace) {
             Optional<Candidate> owner =
@@ -45,12 +45,12 @@ final class PluginBlame {
         return Optional.empty();
     }
 
-    /** The plugin in which a thread is, and its last call. */
+    /** Returns the plugin that a stack trace is executing, with the innermost call. */
     Optional<String> holding(StackTraceElement[] trace) {
         return of(trace).map(plugin -> plugin + ", which is at " + place(trace));
     }
 
-    /** Where a thread is, for the log: the last call that is not of Java's own code. */
+    /** Returns the innermost frame outside the JDK, for a log message. */
     static String place(StackTraceElement[] trace) {
         for (StackTraceElement frame : trace) {
             String module = frame.getModuleName();
@@ -69,7 +69,10 @@ final class PluginBlame {
                 : module.equals(provider.getModule().getName());
     }
 
-    /** Java's modules are in the server's layer or below it, and are called by everyone. */
+    /**
+     * Returns whether a frame is server code. JDK modules are in the server's layer or its parents but do not qualify,
+     * because plugins call them too.
+     */
     private static boolean isOfServer(StackTraceElement frame) {
         String module = frame.getModuleName();
         if (module == null) {

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One directory of a plugin, known by the descriptors of its jars: no code of it has run. What is wrong with it is kept, because
- * it matters only if the plugin is wanted.
+ * One plugin directory, as described by the module descriptors of its jars. None of its code has run. Defects are
+ * recorded rather than reported, because they are errors only if the plugin is selected.
  */
 final class PluginDirectory {
     private final Path path;
@@ -38,9 +38,9 @@ final class PluginDirectory {
     }
 
     /**
-     * Reads the directories below a root.
+     * Reads the plugin directories below a root.
      *
-     * @param problems where it is reported that the root cannot be read, or that jars lie in it
+     * @param problems receives an error if the root is unreadable or contains jars directly
      */
     static List<PluginDirectory> below(Path root, List<Problem> problems) {
         List<PluginDirectory> directories = new ArrayList<>();
@@ -62,9 +62,9 @@ final class PluginDirectory {
     }
 
     /**
-     * Reads one directory.
+     * Reads one plugin directory.
      *
-     * @param place how messages name it
+     * @param place the name of the directory in messages
      */
     static PluginDirectory read(Path path, String place) {
         PluginDirectory directory = new PluginDirectory(path, place);
@@ -117,7 +117,7 @@ final class PluginDirectory {
         }
     }
 
-    /** What the jars lack, where the name of the directory tells what they should have. */
+    /** Returns a hint on how to declare the missing provider, if the directory name indicates the kind of plugin. */
     private String wayToProvide() {
         String name = name(path);
         return ProviderKinds.kindOf(name.substring(0, Math.max(0, name.indexOf('-'))))
@@ -158,7 +158,10 @@ final class PluginDirectory {
         }
     }
 
-    /** A build into a directory that still had another one leaves both there, and the older one may be the one that is chosen. */
+    /**
+     * Rejects a directory with two plugins. Building into a directory that holds an earlier build can leave both, and
+     * the stale one might be selected.
+     */
     private void checkProviders() {
         List<ModuleReference> providers = providerModules;
         if (providers.size() > 1) {
@@ -178,12 +181,12 @@ final class PluginDirectory {
         return place;
     }
 
-    /** The modules of all jars, by name. */
+    /** Returns the modules of all jars, by name. */
     Map<String, ModuleReference> modules() {
         return modules;
     }
 
-    /** Finds the modules of this directory and no others, without reading the jars again. */
+    /** Returns a finder for exactly the modules of this directory, which does not read the jars again. */
     ModuleFinder finder() {
         return new ModuleFinder() {
             @Override
@@ -198,17 +201,17 @@ final class PluginDirectory {
         };
     }
 
-    /** What is wrong with the directory as its descriptors show it; empty when nothing is. */
+    /** Returns the defects that were found without running any code. */
     List<String> faults() {
         return faults;
     }
 
-    /** The modules that provide a plugin. */
+    /** Returns the modules that provide a plugin. */
     List<ModuleReference> providerModules() {
         return providerModules;
     }
 
-    /** The names of {@link #providerModules}. */
+    /** Returns the names of the {@link #providerModules}. */
     Set<String> providerNames() {
         Set<String> names = new TreeSet<>();
         for (ModuleReference module : providerModules) {
@@ -217,14 +220,14 @@ final class PluginDirectory {
         return names;
     }
 
-    /** The kinds of plugin the descriptors say are here. */
+    /** Returns the kinds of plugin that the descriptors declare. */
     Set<PluginKind> kinds() {
         return kinds;
     }
 
     /**
-     * What the directory's name says is in it, by the convention {@code <kind>-<id>}; empty when the name is no such word or its
-     * descriptors say otherwise.
+     * Returns the plugin that the directory name suggests by the convention {@code <kind>-<id>}. Empty if the name does
+     * not follow the convention or the descriptors contradict it.
      */
     Optional<PluginName> nameHint() {
         String name = name(path);
@@ -238,7 +241,7 @@ final class PluginDirectory {
                 : Optional.empty();
     }
 
-    /** The file of a module, for messages. */
+    /** Returns the file name of a module, for messages. */
     static String fileName(ModuleReference module) {
         return module.location()
                 .map(URI::getPath)
@@ -263,7 +266,7 @@ final class PluginDirectory {
         return entries;
     }
 
-    /** The last part of a path. */
+    /** Returns the last element of a path. */
     static String name(Path path) {
         Path name = path.getFileName();
         return name == null ? path.toString() : name.toString();

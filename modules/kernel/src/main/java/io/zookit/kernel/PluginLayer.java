@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The module layer of one plugin directory: all its modules, in one class loader of their own, above the server's layer. Two
- * plugins never see each other's libraries.
+ * Creates the module layer of one plugin directory. All its modules share one dedicated class loader, and the parent is
+ * the server's layer. Plugins never see each other's libraries.
  */
 final class PluginLayer {
     private final PluginDirectory directory;
@@ -27,11 +27,11 @@ final class PluginLayer {
     }
 
     /**
-     * Checks a directory's modules against the server's and makes the layer.
+     * Validates a directory's modules against those of the server and creates the layer.
      *
-     * @param server the layer that holds the contracts
-     * @param faults where it is reported what is wrong
-     * @return the layer, or empty when something is
+     * @param server the layer that contains the SPI
+     * @param faults receives the errors found
+     * @return the layer, or empty if there are errors
      */
     static Optional<ModuleLayer> define(PluginDirectory directory, ModuleLayer server, List<String> faults) {
         PluginLayer layer = new PluginLayer(directory, server);
@@ -52,14 +52,15 @@ final class PluginLayer {
         return Optional.empty();
     }
 
-    /** The one class loader of a layer made by {@link #define(PluginDirectory, ModuleLayer, List)}. */
+    /** Returns the single class loader of a layer created by {@link #define(PluginDirectory, ModuleLayer, List)}. */
     static ClassLoader loader(ModuleLayer layer) {
         return layer.modules().iterator().next().getClassLoader();
     }
 
     private ModuleLayer define() {
-        // The directory's modules go before the server's, so a plugin has its own version of a library. Each is a root:
-        // automatic modules do not say what they require, so nothing else would bring in the named modules they need.
+        // The directory's modules take precedence over the server's, so a plugin gets its own version of a library. All
+        // are roots, because automatic modules declare no dependencies and would not pull in the named modules that
+        // they need.
         Configuration configuration = server.configuration()
                 .resolve(directory.finder(), libraries, directory.modules().keySet());
         ModuleLayer.Controller controller = ModuleLayer.defineModulesWithOneLoader(
@@ -92,7 +93,7 @@ final class PluginLayer {
                 .findFirst();
     }
 
-    /** Whether a plugin and the server have to mean the same by a module: its types go from one to the other. */
+    /** Returns whether a plugin must use the server's copy of a module because they exchange its types. */
     private static boolean isShared(String module) {
         return module.startsWith("io.zookit.")
                 || module.equals("org.slf4j")
@@ -109,7 +110,7 @@ final class PluginLayer {
         }
     }
 
-    /** The version of the contracts a plugin's module was compiled for, if its descriptor says so. */
+    /** Returns the SPI version against which a plugin module was compiled, if its descriptor records it. */
     static Optional<SpiVersion> compiledSpi(ModuleDescriptor plugin) {
         for (Requires requires : plugin.requires()) {
             if (requires.name().equals(SpiVersion.MODULE)) {

@@ -5,15 +5,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a plugin, which is unique: {@code storage/mapdb}.
+ * The unique name of a plugin, such as {@code storage/mapdb}.
  *
- * @param kind what it is
- * @param id its name within the kind
+ * @param kind the kind of plugin
+ * @param id the name within that kind
  */
 record PluginName(PluginKind kind, String id) {
     private static final Pattern ID = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
 
-    /** Whether an id has the form the contract asks for: lower case letters, digits and dashes. */
+    /** Returns whether an id has the form that the SPI requires: lowercase letters, digits and dashes. */
     static boolean isId(String id) {
         return ID.matcher(id).matches();
     }
@@ -23,7 +23,7 @@ record PluginName(PluginKind kind, String id) {
         return kind.word() + "/" + id;
     }
 
-    // Written out: the first call of what a record brings along costs a start 20 ms or more.
+    // Implemented by hand: the first call of a generated record method adds 20 ms or more to startup.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof PluginName that && kind == that.kind && id.equals(that.id);

@@ -9,7 +9,7 @@ import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What plugins have monitoring tell. Filled while they are made; any thread may ask. */
+/** The metric sources that plugins register while they are being created. Thread-safe. */
 final class PluginNumbers {
     private static final Logger LOG = LoggerFactory.getLogger(PluginNumbers.class);
 
@@ -21,7 +21,7 @@ final class PluginNumbers {
         all.add(new Measured(metric, number));
     }
 
-    /** All numbers of this moment by their names. One that cannot be told is left out, and no reason not to tell the others. */
+    /** Returns the current values by metric name. A source that throws or returns NaN is skipped. */
     Map<String, List<Double>> now() {
         Map<String, List<Double>> now = new LinkedHashMap<>();
         for (Measured measured : all) {

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The settings of one plugin, each with the place where it was written. Immutable; any thread. */
+/** The settings of one plugin, each with its origin. The values are immutable and may be read by any thread. */
 final class PluginSettings implements Settings {
     private final PluginName plugin;
     private final Map<String, ConfigEntry> values = new LinkedHashMap<>();
@@ -28,10 +28,10 @@ final class PluginSettings implements Settings {
     private final Set<String> declared;
 
     /**
-     * Looks up what the configuration says for each declared setting: the key {@code <kind>.<id>.<name>}, else an alias, else the
+     * Resolves each declared setting from the key {@code <kind>.<id>.<name>}, then from its aliases, then from its
      * default.
      *
-     * @param problems where it is reported that a setting is written in two ways, or counts as another value than the one written
+     * @param problems receives a warning if two keys give a setting different values, or if a value is clamped
      */
     PluginSettings(PluginName plugin, List<Setting> settings, Config config, List<Problem> problems) {
         this.plugin = plugin;
@@ -64,8 +64,8 @@ final class PluginSettings implements Settings {
     }
 
     /**
-     * What is written under a key; under {@code name.N}, where N is a number, and {@code name.*}, where it is any ending, the lines of the whole
-     * family as one value.
+     * Returns the entry for a key. The patterns {@code name.N} (any number) and {@code name.*} (any suffix) return the
+     * lines of all matching keys as one value.
      */
     private static Optional<ConfigEntry> entry(Config config, String key) {
         if (!key.endsWith(".N") && !key.endsWith(".*")) {
@@ -146,7 +146,10 @@ final class PluginSettings implements Settings {
         return nearest;
     }
 
-    /** A number in a standard key is taken by Apache ZooKeeper, so a plugin's own bounds must not stop the start. */
+    /**
+     * Returns whether an entry uses a standard ZooKeeper key. Apache ZooKeeper accepts any number there, so a value
+     * outside the plugin's bounds must not fail startup.
+     */
     private static boolean isStandard(ConfigEntry entry) {
         return KeyCatalogue.find(entry.key())
                 .filter(key -> !key.isOurs() && key.effect() == Effect.PLUGIN)

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where plugins come from. */
+/** A source in which the kernel discovers plugins. */
 public sealed interface PluginSource
         permits PluginSource.Directories,
                 PluginSource.Services,
@@ -14,18 +14,18 @@ public sealed interface PluginSource
                 PluginSource.Several,
                 ReadDirectories {
     /**
-     * A directory with one directory for each plugin, which holds its jar and all it brings along. Each chosen one is loaded in a
-     * module layer of its own. Needs a server that runs from the module path.
+     * A directory with one subdirectory per plugin, which contains the plugin's jar and its dependencies. Each selected
+     * plugin is loaded in its own module layer. Requires a server that runs from the module path.
      *
-     * @param root such as {@code plugins} of a distribution
+     * @param root the directory, such as {@code plugins} in a distribution
      */
     record Directories(Path root) implements PluginSource {}
 
     /**
-     * The services a class loader sees, on its class path or module path: for programs that embed a server and have the plugins
-     * among their own libraries.
+     * The services visible to a class loader on its class path or module path. Intended for applications that embed a
+     * server and have the plugins among their own dependencies.
      *
-     * @param loader usually the program's own
+     * @param loader the class loader, usually the application's own
      */
     record Services(ClassLoader loader) implements PluginSource {}
 
@@ -37,27 +37,27 @@ public sealed interface PluginSource
     record LayerServices(ModuleLayer layer) implements PluginSource {}
 
     /**
-     * Providers the program made itself.
+     * Provider instances that the application has created.
      *
      * @param providers the providers
      */
     record Instances(List<PluginProvider<?>> providers) implements PluginSource {}
 
     /**
-     * Several sources; none goes before another, and a plugin that two of them have is a problem.
+     * A combination of sources. None takes precedence, so a plugin found in two of them is reported as a duplicate.
      *
      * @param sources the sources
      */
     record Several(List<PluginSource> sources) implements PluginSource {}
 
-    /** The plugins in the directories below {@code root}. */
+    /** Returns a source for the plugin directories below {@code root}. */
     static PluginSource directories(Path root) {
         return new Directories(root);
     }
 
     /**
-     * The same plugins, but what the descriptors in their directories say is read now and not when they are loaded: a start can do so while it reads
-     * its configuration.
+     * Returns an equivalent source whose module descriptors are read now instead of when the plugins are loaded. This
+     * lets startup read them in parallel with other work.
      */
     static PluginSource read(PluginSource source) {
         return source instanceof Directories found && Files.isDirectory(found.root())
@@ -65,22 +65,22 @@ public sealed interface PluginSource
                 : source;
     }
 
-    /** The plugins that are services for {@code loader}. */
+    /** Returns a source for the plugins that are services visible to {@code loader}. */
     static PluginSource services(ClassLoader loader) {
         return new Services(loader);
     }
 
-    /** The plugins that are services in {@code layer} or its parents. */
+    /** Returns a source for the plugins that are services in {@code layer} or its parents. */
     static PluginSource services(ModuleLayer layer) {
         return new LayerServices(layer);
     }
 
-    /** The given providers and no others. */
+    /** Returns a source for exactly the given providers. */
     static PluginSource instances(PluginProvider<?>... providers) {
         return new Instances(List.of(providers));
     }
 
-    /** The plugins of all given sources. */
+    /** Returns a source that combines the given sources. */
     static PluginSource several(PluginSource... sources) {
         return new Several(List.of(sources));
     }

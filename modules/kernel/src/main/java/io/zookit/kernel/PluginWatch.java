@@ -6,12 +6,17 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says which plugin keeps a thread of the server waiting, while the server starts or stops. What it waits for is not ended by that. */
+/**
+ * A stall watchdog for startup and shutdown, which logs the plugin that is blocking the watched thread. It does not
+ * interrupt the blocked call.
+ */
 final class PluginWatch {
-    /** How long a plugin may take for one step of a start or a stop without being named in the log. */
+    /** The time that a plugin may take for one startup or shutdown step before it is reported in the log. */
     static final long PATIENCE_MILLIS = 5_000;
 
-    /** Within the patience. An ordinary start is over before the first one, and not made longer by it. */
+    /**
+     * The number of samples per reporting threshold. A normal startup ends before the first sample and is not delayed.
+     */
     private static final int LOOKS = 5;
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginWatch.class);
@@ -24,11 +29,12 @@ final class PluginWatch {
     private final Thread watcher;
 
     /**
-     * Begins to watch the calling thread.
+     * Starts watching the calling thread.
      *
-     * @param what the thread does, such as {@code start}
-     * @param patienceMillis after how long the plugin is named; then after twice the time, and so on
-     * @param log takes the lines that name it
+     * @param what the activity for log messages, such as "start"
+     * @param patienceMillis the time after which a plugin is first reported; the report repeats whenever the time
+     *     doubles
+     * @param log receives the messages
      */
     PluginWatch(PluginBlame blame, String what, ThreadFactory threads, long patienceMillis, Consumer<String> log) {
         this.blame = blame;
@@ -39,14 +45,14 @@ final class PluginWatch {
         watcher.start();
     }
 
-    /** Does work on the calling thread and has the log name the plugin that keeps it waiting for long. */
+    /** Runs a task on the calling thread and logs any plugin that blocks it for a long time. */
     static void during(String what, PluginBlame blame, String serverName, Runnable work) {
         PluginWatch watch = null;
         try {
             watch = new PluginWatch(
                     blame, what, new NamedThreads(serverName, what + "-watch"), PATIENCE_MILLIS, LOG::warn);
         } catch (OutOfMemoryError noThread) {
-            // A server that has to stop for that reason must still be able to.
+            // A server that is stopping because it cannot create threads must still be able to stop.
             LOG.warn("the {} goes on without a watch over the plugins: {}", what, noThread.toString());
         }
         try {
@@ -72,11 +78,14 @@ final class PluginWatch {
                 }
             }
         } catch (InterruptedException closed) {
-            // The thread ends, which is all that was asked for.
+            // The interrupt is the request to stop.
         }
     }
 
-    /** The plugin that the thread was in at each look since some time. Several that each take a while are none. */
+    /**
+     * Tracks how long consecutive samples have found the thread in the same plugin. The time restarts when the plugin
+     * changes, so several moderately slow plugins are not reported.
+     */
     static final class Holder {
         private final long patienceMillis;
         private Optional<String> plugin = Optional.empty();
@@ -88,10 +97,10 @@ final class PluginWatch {
         }
 
         /**
-         * Takes a look.
+         * Processes one sample.
          *
-         * @param now the plugin in which the thread is
-         * @return whether it is to be named: when it has held the thread for the patience, for twice that time, and so on
+         * @param now the plugin that the thread is executing
+         * @return whether to report the plugin, which is the case at the threshold and whenever the time has doubled
          */
         boolean isDue(Optional<String> now, long sinceLastLookMillis) {
             if (now.isEmpty() || !now.equals(plugin)) {
@@ -109,7 +118,7 @@ final class PluginWatch {
         }
     }
 
-    /** Returns when the watcher's thread has ended. */
+    /** Stops the watchdog and waits for its thread to end. */
     void end() {
         watcher.interrupt();
         try {

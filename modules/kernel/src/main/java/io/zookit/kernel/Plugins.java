@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The plugins of one server: chosen, configured and made, but not started. They are used by the thread that starts the server,
- * which starts them in the order authentication ({@link #startAuthentication}), storage, sessions, consensus, transport and closes them
- * in reverse ({@link ClosingStack}).
+ * The plugins of one server: selected, configured and created, but not started. The startup thread starts them in the
+ * order metrics, authentication ({@link #startAuthentication}), storage, consensus and transport, and registers them
+ * with a {@link ClosingStack} for shutdown.
  */
 public final class Plugins {
     private static final Logger LOG = LoggerFactory.getLogger(Plugins.class);
@@ -63,19 +63,20 @@ public final class Plugins {
     }
 
     /**
-     * Finds, configures and makes the plugins a configuration chooses. Warnings and notes about the configuration are logged here.
+     * Discovers, configures and creates the plugins that a configuration selects. Logs the warnings and notes about the
+     * configuration.
      *
-     * @throws StartException when anything is wrong with the configuration or with a plugin that is needed; it holds all of it
+     * @throws StartException if the configuration or a required plugin is invalid; the exception lists all errors
      */
     public static Plugins load(Config config, PluginSource source, Surroundings surroundings) {
         return load(config, source, surroundings, EnumSet.allOf(PluginKind.class));
     }
 
     /**
-     * Finds, configures and makes the storage a configuration chooses, and nothing else: for tools that work on stored data while
-     * no server runs.
+     * Discovers, configures and creates only the selected storage. Intended for tools that access stored data while no
+     * server is running.
      *
-     * @throws StartException when anything is wrong with the configuration or with the storage plugin
+     * @throws StartException if the configuration or the storage plugin is invalid
      */
     public static Storage loadStorage(Config config, PluginSource source, Surroundings surroundings) {
         return load(config, source, surroundings, EnumSet.of(PluginKind.STORAGE))
@@ -83,9 +84,9 @@ public final class Plugins {
     }
 
     /**
-     * Does all that {@link #load} does, for what it finds out.
+     * Performs the same steps as {@link #load}, but only to collect problems.
      *
-     * @return everything wrong or remarkable about the configuration and the plugins it chooses
+     * @return all errors, warnings and notes about the configuration and the selected plugins
      */
     public static List<Problem> check(Config config, PluginSource source, Surroundings surroundings) {
         return check(config, source, surroundings, plugins -> List.of());
@@ -169,9 +170,10 @@ public final class Plugins {
     }
 
     /**
-     * Lists all plugins there are, which runs code of each of them. What is wrong with one is logged and does not hide the others.
+     * Lists all installed plugins, which runs code from each of them. A defective plugin is logged and does not hide
+     * the others.
      *
-     * @return sorted by kind and id
+     * @return the plugins, sorted by kind and id
      */
     public static List<InstalledPlugin> list(Config config, PluginSource source) {
         List<Problem> problems = new ArrayList<>();
@@ -182,9 +184,10 @@ public final class Plugins {
     }
 
     /**
-     * Lists what can be set of all plugins there are, which runs code of each of them. What is wrong with one is logged, and it is left out.
+     * Lists the settings of all installed plugins, which runs code from each of them. A defective plugin is logged and
+     * skipped.
      *
-     * @return sorted by kind and id
+     * @return the settings of each plugin, sorted by kind and id
      */
     public static List<DeclaredSettings> settings(Config config, PluginSource source) {
         List<Problem> problems = new ArrayList<>();
@@ -232,41 +235,41 @@ public final class Plugins {
         return byId == 0 ? one.place().compareTo(other.place()) : byId;
     }
 
-    /** The one transport. */
+    /** Returns the selected transport. */
     public Transport transport() {
         return only(PluginKind.TRANSPORT, Transport.class);
     }
 
-    /** The one consensus. */
+    /** Returns the selected consensus. */
     public Consensus consensus() {
         return only(PluginKind.CONSENSUS, Consensus.class);
     }
 
-    /** The one storage. */
+    /** Returns the selected storage. */
     public Storage storage() {
         return only(PluginKind.STORAGE, Storage.class);
     }
 
-    /** The one session expiry. */
+    /** Returns the selected session expiry. */
     public SessionExpiry sessionExpiry() {
         return only(PluginKind.SESSION, SessionExpiry.class);
     }
 
-    /** The authentication schemes, in the order of asking. */
+    /** Returns the authentication schemes, in the order in which they are consulted. */
     public List<AuthScheme> authSchemes() {
         return all(AuthScheme.class);
     }
 
-    /** The identity grants, in the order in which they stand in the configuration. */
+    /** Returns the identity grants, in configuration order. */
     public List<IdentityGrant> grants() {
         return all(IdentityGrant.class);
     }
 
     /**
-     * Starts the authentication schemes and grants that have a life of their own ({@link Lifecycle}), in the order of the configuration.
+     * Starts the authentication schemes and grants that implement {@link Lifecycle}, in configuration order.
      *
-     * @param running gets what closes them
-     * @throws StartException when one cannot start; says why
+     * @param running receives the actions that close them
+     * @throws StartException if one cannot start; the message gives the reason
      */
     public void startAuthentication(ClosingStack running) {
         Map<Candidate, Lifecycle> lives = new LinkedHashMap<>();
@@ -276,16 +279,16 @@ public final class Plugins {
                 lives.put(plugin, living);
             }
         });
-        // Where one cannot start, those after it are closed too, as their contract says.
+        // Register all first: the contract requires closing even those that a failure keeps from starting.
         lives.forEach((plugin, living) -> Lives.closeWith(plugin, living, running, calls()));
         lives.forEach(Lives::start);
     }
 
     /**
-     * Starts the metrics plugins, in the order of the configuration. One that cannot start is left out with a line in the log: a server
-     * does not depend on being watched.
+     * Starts the metrics plugins, in configuration order. A plugin that cannot start is logged and skipped, because a
+     * monitoring failure must not stop the server.
      *
-     * @param running gets what closes them
+     * @param running receives the actions that close them
      */
     public void startMetrics(WatchedServer server, ClosingStack running) {
         products.forEach((plugin, product) -> {
@@ -300,28 +303,31 @@ public final class Plugins {
     }
 
     /**
-     * The plugin in which a failure began, with the place where it is installed; empty when none of them is to blame. Where a plugin has
-     * answered {@code null}, the failure began in the server.
+     * Returns the name and location of the plugin in which a failure originated, or empty if there is none. A failure
+     * caused by a plugin returning {@code null} originates in server code and is not attributed to the plugin.
      */
     public Optional<String> blamedFor(Throwable failure) {
         return blame.of(failure);
     }
 
-    /** The plugin that a thread is in at the moment, with the place where it is installed and its last call; empty when it is in none. */
+    /**
+     * Returns the name, location and innermost call of the plugin that a thread is currently executing, or empty if it
+     * is not executing plugin code.
+     */
     public Optional<String> holding(Thread thread) {
         return blame.holding(thread.getStackTrace());
     }
 
     /**
-     * Does a part of the server's work, and has the log name the plugin that keeps it waiting for long.
+     * Runs a task on the calling thread and logs any plugin that blocks it for a long time.
      *
-     * @param what it is: {@code start}, {@code stop}
+     * @param what the activity for log messages: "start" or "stop"
      */
     public void watch(String what, Runnable work) {
         PluginWatch.during(what, blame, serverName, work);
     }
 
-    /** The pages that plugins have for the port of another one, in the order of the configuration. Called once. */
+    /** Returns the pages that plugins offer on the administration port, in configuration order. Called once. */
     public List<PluginPages> pages() {
         List<PluginPages> pages = new ArrayList<>();
         products.forEach((plugin, product) -> {
@@ -338,12 +344,18 @@ public final class Plugins {
         return List.copyOf(pages);
     }
 
-    /** What plugins measure, by the names of metrics; several may know of one. Any thread. */
+    /**
+     * Returns the current values of the metrics that plugins have registered, by metric name. Several plugins may
+     * contribute to one metric. Thread-safe.
+     */
     public Map<String, List<Double>> numbers() {
         return numbers.now();
     }
 
-    /** The plugins that were looked at, sorted by kind and id: the chosen ones and those whose code had to run to tell. */
+    /**
+     * Returns the plugins that were loaded, sorted by kind and id: the selected ones, and any whose code had to run to
+     * determine their id.
+     */
     public List<InstalledPlugin> installed() {
         return installed;
     }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The provider interfaces there are, and the kind each stands for: the one list of what can be plugged in. */
+/** The provider interfaces and the plugin kind of each. This is the only list of the server's extension points. */
 enum ProviderKinds {
     TRANSPORT(TransportProvider.class, PluginKind.TRANSPORT),
     CONSENSUS(ConsensusProvider.class, PluginKind.CONSENSUS),
@@ -39,7 +39,7 @@ enum ProviderKinds {
         return kind;
     }
 
-    /** The one a service name in a descriptor means, if it is one of ours. */
+    /** Returns the constant for a service name in a module descriptor, or empty if it is not a provider interface. */
     static Optional<ProviderKinds> ofService(String serviceName) {
         for (ProviderKinds each : values()) {
             if (each.service.getName().equals(serviceName)) {
@@ -49,14 +49,14 @@ enum ProviderKinds {
         return Optional.empty();
     }
 
-    /** The one a provider implements. */
+    /** Returns the constant for the interface that a provider implements. */
     static Optional<ProviderKinds> ofProvider(PluginProvider<?> provider) {
         return Arrays.stream(values())
                 .filter(each -> each.service.isInstance(provider))
                 .findFirst();
     }
 
-    /** The name of the interface that a provider of a kind implements, the first of several. */
+    /** Returns the name of the provider interface for a kind, or of the first one if the kind has several. */
     static String serviceOf(PluginKind kind) {
         return Arrays.stream(values())
                 .filter(each -> each.kind == kind)
@@ -66,7 +66,7 @@ enum ProviderKinds {
                 .getName();
     }
 
-    /** The kind whose word begins a name such as {@code storage-mapdb}, if one does. */
+    /** Returns the kind with the given name, such as the first part of {@code storage-mapdb}. Ignores case. */
     static Optional<PluginKind> kindOf(String word) {
         for (PluginKind kind : PluginKind.values()) {
             if (kind.word().equals(word.toLowerCase(Locale.ROOT))) {

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Directories of plugins whose descriptors have been read.
+ * A source of plugin directories whose module descriptors have already been read.
  *
- * @param root where they are
- * @param directories one for each plugin
- * @param problems what is wrong with the root
+ * @param root the parent of the directories
+ * @param directories one directory per plugin
+ * @param problems the problems with the root itself
  */
 record ReadDirectories(Path root, List<PluginDirectory> directories, List<Problem> problems) implements PluginSource {
     static ReadDirectories below(Path root) {

@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the chosen authentication schemes are called in ACLs. Each name belongs to one plugin: with two, the identities that one proves
- * would open what the other one protects.
+ * Validates the names that the selected authentication schemes have in ACLs. Each name must belong to one plugin.
+ * Otherwise, identities from one plugin would grant access to znodes that the other protects.
  */
 final class SchemeNames {
-    /** An identity of {@code super} passes every check, and {@code auth} stands for all schemes. */
+    /** The reserved names: a {@code super} identity passes every check, and {@code auth} refers to all schemes. */
     private static final Set<String> OF_THE_SERVER = Set.of("auth", "super");
 
     private SchemeNames() {}
 
     /**
-     * Checks the names.
+     * Validates the scheme names.
      *
-     * @param products what the chosen plugins have made
-     * @param problems where it is reported what is wrong
+     * @param products the instances that the selected providers have created
+     * @param problems receives the errors found
      */
     static void check(Map<Candidate, Object> products, List<Problem> problems) {
         Map<String, Candidate> owners = new TreeMap<>();

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which plugins a configuration chooses, in the order in which they stand there. The standard keys of {@code zoo.cfg} that name
- * classes are understood where a plugin does the work of the class.
+ * Determines the plugins that a configuration selects, in configuration order. Standard {@code zoo.cfg} keys that name
+ * an Apache ZooKeeper class select the equivalent plugin, if there is one.
  */
 final class Selection {
     private static final String APACHE = "org.apache.zookeeper.server.";
@@ -32,13 +32,16 @@ final class Selection {
     private static final String AUTH_GUIDE = "docs/writing-an-auth-plugin.md";
 
     private static final String METRICS_CLASS = "metricsProvider.className";
-    /** Providers of Apache ZooKeeper that export nothing by themselves: {@code mntr} has the numbers anyway. */
+    /**
+     * The package of Apache ZooKeeper's metrics providers that export nothing. They need no plugin, because
+     * {@code mntr} always reports the metrics.
+     */
     private static final String METRICS_WITHIN = "org.apache.zookeeper.metrics.impl.";
 
     private static final String PROMETHEUS = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 
     private static final List<String> TLS_PORTS = List.of("secureClientPort", "client.portUnification");
-    /** Where Apache's server has clients log in by SASL, or wants them to. */
+    /** The keys that enable or require SASL client authentication in Apache ZooKeeper. */
     private static final List<String> SASL_KEYS =
             List.of("java.security.auth.login.config", "sessionRequireClientSASLAuth");
 
@@ -59,7 +62,7 @@ final class Selection {
         this.problems = problems;
     }
 
-    /** Reads the choice; what is wrong with it is reported. */
+    /** Determines the selection and adds any problems to the list. */
     static Selection of(Config config, List<Problem> problems) {
         Selection selection = new Selection(config, problems);
         selection.chooseOne(PluginKind.TRANSPORT, "netty");
@@ -75,12 +78,12 @@ final class Selection {
         return selection;
     }
 
-    /** The id of the storage that a configuration chooses. */
+    /** Returns the id of the storage that a configuration selects. */
     static String storage(Config config) {
         return config.text("plugin.storage").orElse(DEFAULT_STORAGE);
     }
 
-    /** The chosen plugins, each with the entry that chose it. */
+    /** Returns the selected plugins, each with the configuration entry that selected it. */
     Map<PluginName, ConfigEntry> chosen() {
         return chosen;
     }
@@ -112,7 +115,7 @@ final class Selection {
         }
     }
 
-    /** None by default, and none when the value is empty. */
+    /** Selects the explicitly configured metrics plugins. An absent or empty value selects none. */
     private void chooseMetrics() {
         ConfigEntry several = config.entry("plugin.metrics").orElse(null);
         if (several != null && !several.value().isBlank()) {
@@ -129,19 +132,19 @@ final class Selection {
         }
     }
 
-    /** Apache's server has it unless a line says otherwise; a distribution may be without it. */
+    /** Selects the admin server unless it is disabled, as Apache ZooKeeper does. A distribution may omit the plugin. */
     private void chooseAdmin() {
         if (config.flag(ADMIN)) {
             chosen.putIfAbsent(new PluginName(PluginKind.METRICS, "admin"), entryOf(ADMIN, "true"));
         }
     }
 
-    /** Apache's server has JMX beans always; a distribution may be without them. */
+    /** Always selects JMX, as Apache ZooKeeper does. A distribution may omit the plugin. */
     private void chooseBeans() {
         chosen.putIfAbsent(new PluginName(PluginKind.METRICS, "jmx"), entryOf(BEANS, "true"));
     }
 
-    /** Its pages are on the port of the admin commands; a distribution may be without them. */
+    /** Selects the console along with the admin server, whose port it uses. A distribution may omit the plugin. */
     private void chooseConsole() {
         if (chosen.containsKey(new PluginName(PluginKind.METRICS, "admin"))) {
             chosen.putIfAbsent(new PluginName(PluginKind.METRICS, "console"), entryOf(CONSOLE, "true"));
@@ -157,7 +160,7 @@ final class Selection {
                 chooseAuthClass(provider);
             }
         }
-        // Certificates count wherever clients can come by TLS.
+        // Enable certificate authentication whenever clients can connect over TLS.
         chooseBy(TLS_PORTS, "x509");
         chooseBy(SASL_KEYS, "sasl");
     }
@@ -196,14 +199,14 @@ final class Selection {
         }
     }
 
-    /** Whether an entry chooses a scheme the way Apache's server does, by the class that has it there. */
+    /** Returns whether an entry selects a scheme by its class name, as in Apache ZooKeeper. */
     private static boolean isAuthClass(ConfigEntry entry) {
         return entry.key().startsWith("authProvider.");
     }
 
     /**
-     * What a server does without when the plugin is missing that an entry means by the name of a class; empty for an entry that names the
-     * plugin itself, without which there is no server.
+     * Describes the feature that is lost if a plugin that this entry selects implicitly is not installed. Returns empty
+     * for an entry that names the plugin by id, in which case the plugin is required.
      */
     static Optional<String> lossWithout(ConfigEntry entry) {
         if (isAuthClass(entry) || TLS_PORTS.contains(entry.key()) || SASL_KEYS.contains(entry.key())) {

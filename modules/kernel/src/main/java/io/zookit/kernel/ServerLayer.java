@@ -16,13 +16,14 @@ import java.util.Set;
 import org.slf4j.Logger;
 
 /**
- * The modules a plugin finds in a server, as a layer of its own: for a program that runs from the class path, as tests usually do,
- * and still wants to see plugins loaded as a server would. The classes in it are others than those of the class path.
+ * Creates a module layer with the server modules that a plugin sees. This lets an application that runs from the class
+ * path, as most tests do, load plugins in the same way as a server. The classes in the layer are distinct from those on
+ * the class path.
  */
 final class ServerLayer {
     private ServerLayer() {}
 
-    /** Makes the layer from the places the classes of this program came from. */
+    /** Creates the layer from the jars or directories from which the server's classes were loaded. */
     static ModuleLayer ofClassPath() {
         List<Path> places = new ArrayList<>(List.of(
                 place(Id.class),
@@ -31,7 +32,7 @@ final class ServerLayer {
                 place(Plugins.class),
                 place(Logger.class)));
         Set<String> roots = new HashSet<>(Set.of("io.zookit.kernel", "org.slf4j"));
-        // A plugin that carries messages between servers shares the encoding with the server's pipeline.
+        // A plugin that sends messages between servers shares the wire module with the server's pipeline.
         encoding().ifPresent(place -> {
             places.add(place);
             roots.add("io.zookit.wire");
@@ -44,7 +45,7 @@ final class ServerLayer {
                 .layer();
     }
 
-    /** Where the encoding is, if this program has it. */
+    /** Returns the location of the wire module, if it is on the class path. */
     private static Optional<Path> encoding() {
         try {
             return Optional.of(
@@ -54,7 +55,7 @@ final class ServerLayer {
         }
     }
 
-    /** Where a class came from: a jar or a directory of classes. */
+    /** Returns the jar or directory from which a class was loaded. */
     static Path place(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (source == null) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the modules that lie beside the server's own and that the server itself does without, such as the Java client. A plugin that requires
- * one has it as a module of its own. No jar is looked into before a module is asked for that neither the
+ * Finds modules that are in the server's library directory but that the server does not use, such as the Java client. A
+ * plugin that requires one loads it into its own layer. No jar is opened until a module is requested that neither the
  * server nor the plugin has.
  */
 final class ServerLibraries implements ModuleFinder {
@@ -25,7 +25,7 @@ final class ServerLibraries implements ModuleFinder {
                 .orElse(ModuleFinder.of());
     }
 
-    /** A server that does not run from jars has none. */
+    /** Returns the directory of a module's jar, or empty if the module is not in a jar. */
     private static Optional<Path> directory(URI module) {
         boolean jar = module.getScheme().equals("file") && module.getPath().endsWith(".jar");
         return jar ? Optional.ofNullable(Path.of(module).getParent()) : Optional.empty();
@@ -36,14 +36,14 @@ final class ServerLibraries implements ModuleFinder {
         try {
             return beside.find(name);
         } catch (FindException mixed) {
-            // No directory of modules, but one of whatever a program was put together from.
+            // The directory is not a valid module directory; it holds an application's assorted jars.
             return Optional.empty();
         }
     }
 
     /**
-     * None. Java asks for all modules to bind services to those that are required, and to give automatic modules whatever there is. Libraries that lie
-     * there for the log, or for tools, are no business of a plugin.
+     * Returns no modules. The module system calls this to bind services and to resolve automatic modules, and the
+     * logging and tool libraries in the directory must not be added to a plugin that way.
      */
     @Override
     public Set<ModuleReference> findAll() {

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Compares what a plugin's descriptor provides with its files under {@code META-INF/services}: the first counts on the module
- * path, the second on the class path of a program that embeds a server, and they should not be two different plugins.
+ * Compares the providers in a plugin's module descriptor with those listed under {@code META-INF/services}. The
+ * descriptor applies on the module path and the files apply on the class path of an embedding application, so both must
+ * list the same providers.
  */
 final class ServiceFiles {
     private static final String DIRECTORY = "META-INF/services/";
@@ -24,9 +25,9 @@ final class ServiceFiles {
     private ServiceFiles() {}
 
     /**
-     * The differences, one a line; empty when there are none.
+     * Returns one line for each difference.
      *
-     * @throws IOException when the module's jar cannot be read
+     * @throws IOException if the module's jar cannot be read
      */
     static List<String> differences(ModuleReference module) throws IOException {
         List<String> differences = new ArrayList<>();

@@ -10,13 +10,16 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Makes the providers that a loader or a layer has and asks each for its id: the first moment in which code of a plugin runs. */
+/**
+ * Instantiates the providers of a class loader or module layer and queries their ids. This is the first point at which
+ * a plugin's own code runs.
+ */
 final class Services {
     private static final int FAILURES_MAX = 20;
 
     private final List<Candidate> candidates = new ArrayList<>();
     private final List<Problem> problems;
-    /** What a line begins with that is about a provider which cannot be made. */
+    /** The prefix of messages about a provider that cannot be instantiated. */
     private final String where;
 
     private Services(List<Problem> problems, String where) {
@@ -24,7 +27,7 @@ final class Services {
         this.where = where;
     }
 
-    /** The plugins of one directory's layer; services of the layers below it are not its own. */
+    /** Returns the plugins in the layer of one plugin directory, excluding services of its parent layers. */
     static List<Candidate> of(ModuleLayer layer, String place, List<Problem> problems) {
         Services services = new Services(problems, place + ": ");
         for (ProviderKinds kind : ProviderKinds.values()) {
@@ -37,7 +40,7 @@ final class Services {
         return services.candidates;
     }
 
-    /** The plugins among an application's own libraries. */
+    /** Returns the plugins among an application's own dependencies. */
     static List<Candidate> of(PluginSource.Services source, List<Problem> problems) {
         Services services = new Services(problems, "");
         for (ProviderKinds kind : ProviderKinds.values()) {
@@ -50,7 +53,7 @@ final class Services {
         return services.candidates;
     }
 
-    /** The plugins of an application's layer and the layers below it. */
+    /** Returns the plugins in an application's layer and its parents. */
     static List<Candidate> of(PluginSource.LayerServices source, List<Problem> problems) {
         Services services = new Services(problems, "");
         for (ProviderKinds kind : ProviderKinds.values()) {
@@ -63,7 +66,7 @@ final class Services {
         return services.candidates;
     }
 
-    /** The plugins an application made itself. */
+    /** Returns the plugins whose providers an application has instantiated itself. */
     static List<Candidate> of(PluginSource.Instances source, List<Problem> problems) {
         Services services = new Services(problems, "");
         for (PluginProvider<?> provider : source.providers()) {
@@ -86,7 +89,7 @@ final class Services {
             ProviderKinds kind, ServiceLoader<T> loader, Predicate<Class<?>> wanted, Function<Class<?>, String> place) {
         Iterator<ServiceLoader.Provider<T>> found = loader.stream().iterator();
         String current = kind.service().getSimpleName();
-        // A provider that cannot be made must not hide the ones after it; but some failures come back for ever.
+        // Continue after a broken provider so that it hides no others. The bound is for failures that repeat forever.
         for (int failures = 0; failures < FAILURES_MAX; failures++) {
             try {
                 while (found.hasNext()) {
@@ -100,7 +103,7 @@ final class Services {
             } catch (ServiceConfigurationError | LinkageError broken) {
                 Throwable root = rootOf(broken);
                 String said = String.valueOf(root.getMessage());
-                // Java begins its sentence with the class, which need not be the provider.
+                // The JVM's message starts with the offending class, which may not be the provider.
                 String type = root instanceof UnsupportedClassVersionError
                         ? said.substring(0, Math.max(0, said.indexOf(' '))).replace('/', '.')
                         : current;
@@ -132,7 +135,7 @@ final class Services {
 
     private static Throwable rootOf(Throwable broken) {
         Throwable root = broken;
-        // Exceptions made on purpose to lead in a circle are not worth more than this bound.
+        // The bound guards against a cyclic chain of causes.
         for (int depth = 0; depth < 20; depth++) {
             Throwable cause = root.getCause();
             if (cause == null) {

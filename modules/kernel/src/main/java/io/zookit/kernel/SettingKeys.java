@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks the keys that begin like our own, now that it is known which plugins there are and what they understand. */
+/** Validates the keys under Zookit's own prefixes against the installed plugins and their declared settings. */
 final class SettingKeys {
     private final Map<PluginName, List<Setting>> chosen;
     private final Set<PluginName> installed;
@@ -27,10 +27,10 @@ final class SettingKeys {
     }
 
     /**
-     * Checks all entries.
+     * Validates all entries of a configuration.
      *
-     * @param chosen the chosen plugins that were found, and the settings they declare
-     * @param installed all plugins that are known to be there
+     * @param chosen the selected plugins that were found, with their declared settings
+     * @param installed all plugins that are known to be installed
      */
     static void check(
             Config config, Map<PluginName, List<Setting>> chosen, Set<PluginName> installed, List<Problem> problems) {

@@ -6,22 +6,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A version of the plugin contracts. Plugins of the same major and of the same or an older minor version work.
+ * A version of the plugin SPI. A server accepts plugins with the same major version and the same or an older minor
+ * version.
  *
- * @param major changes when old plugins stop working
- * @param minor changes when something is added
+ * @param major incremented by an incompatible change
+ * @param minor incremented by a compatible addition
  */
 record SpiVersion(int major, int minor) {
     static final String MODULE = "io.zookit.spi";
     private static final Pattern FORM = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,9}))?.*");
 
-    /** The version of this server's contracts; empty when it runs from the class path or from a build without versions. */
+    /**
+     * Returns the server's SPI version, or empty if it runs from the class path or was built without module versions.
+     */
     static Optional<SpiVersion> ofServer() {
         Module spi = PluginProvider.class.getModule();
         return spi.isNamed() ? spi.getDescriptor().rawVersion().flatMap(SpiVersion::of) : Optional.empty();
     }
 
-    /** Reads a module version such as {@code 1.4.2-SNAPSHOT}. */
+    /** Parses a module version such as {@code 1.4.2-SNAPSHOT}. */
     static Optional<SpiVersion> of(String version) {
         Matcher matcher = FORM.matcher(version);
         if (!matcher.matches()) {
@@ -32,16 +35,16 @@ record SpiVersion(int major, int minor) {
                 new SpiVersion(Integer.parseInt(matcher.group(1)), minor == null ? 0 : Integer.parseInt(minor)));
     }
 
-    /** Whether a plugin compiled for {@code plugin} works with this version. */
+    /** Returns whether a plugin compiled against the version {@code plugin} works with this version. */
     boolean accepts(SpiVersion plugin) {
         return plugin.major == major && plugin.minor <= minor;
     }
 
     /**
-     * Says that a plugin does not fit.
+     * Returns the error message for an incompatible plugin.
      *
-     * @param place where the plugin is
-     * @param plugin what it was compiled for
+     * @param place the location of the plugin
+     * @param plugin the version against which it was compiled
      */
     String refusal(String place, SpiVersion plugin) {
         String remedy = plugin.major == major

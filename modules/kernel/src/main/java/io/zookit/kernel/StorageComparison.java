@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the storages that keep data in the directories of one server. After a conversion there are two, and only one of them goes on:
- * a server that serves the other one shows clients a past state. Used by the thread that starts the server, and by tools.
+ * Compares the storages that have data in the directories of one server. A conversion leaves two, and only one receives
+ * further writes. A server that used the other would serve stale data. Used by the startup thread and by tools.
  */
 public final class StorageComparison {
     private static final Logger LOG = LoggerFactory.getLogger(StorageComparison.class);
@@ -26,8 +26,8 @@ public final class StorageComparison {
     private final Surroundings surroundings;
 
     /**
-     * @param config of the server
-     * @param source where the plugins of the other storages are looked for
+     * @param config the server's configuration
+     * @param source the source in which the plugins of the other storages are discovered
      */
     public StorageComparison(Config config, PluginSource source, Surroundings surroundings) {
         this.config = config;
@@ -35,15 +35,15 @@ public final class StorageComparison {
         this.surroundings = surroundings;
     }
 
-    /** The id of the storage that a configuration chooses. */
+    /** Returns the id of the storage that a configuration selects. */
     public static String storage(Config config) {
         return Selection.storage(config);
     }
 
     /**
-     * The folders of other storages with data, by the id of the storage.
+     * Returns the non-empty directories of the other storages, by storage id.
      *
-     * @throws IOException when a data directory cannot be read
+     * @throws IOException if a data directory cannot be read
      */
     public Map<String, List<StoredData>> others() throws IOException {
         String chosen = Selection.storage(config);
@@ -62,10 +62,10 @@ public final class StorageComparison {
     }
 
     /**
-     * Says which storages hold newer data than the chosen one, and what to do; empty when none does.
+     * Returns a message with remedies for each storage that has newer data than the selected one.
      *
-     * @param chosen open, and not empty
-     * @throws IOException when a data directory cannot be read
+     * @param chosen the selected storage, which must be open and not empty
+     * @throws IOException if a data directory cannot be read
      */
     public List<String> newerThan(Storage chosen) throws IOException {
         Map<String, List<StoredData>> others = others();
@@ -99,7 +99,9 @@ public final class StorageComparison {
                 + (config.dataLogDir().equals(config.dataDir()) ? "" : "," + config.dataLogDir());
     }
 
-    /** Opens the storage by its plugin; where that cannot be, the names of its files tell the least that it holds. */
+    /**
+     * Opens another storage with its plugin to determine its extent. If that fails, the file names give a lower bound.
+     */
     private StoredExtent extentOf(String storage, List<StoredData> folders) {
         Config other = Config.builder()
                 .set("plugin.storage", storage)

@@ -13,14 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A folder of stored data, below a data directory of a server. Every storage that keeps files has a folder of its own there, named by its id
- * and the number of its format, such as {@code mapdb-1}; in it, files are named {@code log.} or {@code snapshot.} and a zxid.
+ * The directory of one storage within a server's data directory. Each file-based storage has its own, named after its
+ * id and format version, such as {@code mapdb-1}. The files in it are named {@code log.} or {@code snapshot.} followed
+ * by a zxid.
  *
- * @param folder where it is
- * @param newestName the greatest zxid in the name of a file: the data ends with this transaction or a later one
+ * @param folder the directory
+ * @param newestName the highest zxid in a file name; the data extends at least to this transaction
  */
 public record StoredData(Path folder, long newestName) {
-    /** What Apache ZooKeeper calls its folder, and which storage reads it. */
+    /** Apache ZooKeeper's directory name. The next constant is the id of the storage that reads it. */
     private static final String APACHE_FOLDER = "version-2";
 
     private static final String APACHE_STORAGE = "files";
@@ -29,10 +30,10 @@ public record StoredData(Path folder, long newestName) {
             Pattern.compile("(?:log\\.([0-9a-fA-F]{1,16})|snapshot\\.([0-9a-fA-F]{1,16})(?:\\.gz|\\.snappy)?)");
 
     /**
-     * The folders below a directory that hold data, by name. What this user may not read, such as the {@code lost+found} of a volume, holds
-     * none.
+     * Returns the subdirectories that contain log or snapshot files, sorted by name. Unreadable ones, such as a
+     * volume's {@code lost+found}, are skipped.
      *
-     * @throws IOException when the directory itself cannot be read
+     * @throws IOException if the directory itself cannot be read
      */
     public static List<StoredData> in(Path directory) throws IOException {
         List<StoredData> found = new ArrayList<>();
@@ -56,11 +57,11 @@ public record StoredData(Path folder, long newestName) {
     }
 
     /**
-     * Where a storage keeps its files in a data directory: its folder, or the directory itself when it has none there. Of several formats it is
-     * the last.
+     * Returns a storage's subdirectory of a data directory, or the data directory itself if there is none. If there are
+     * several format versions, returns the newest.
      *
      * @param storage the id of the storage
-     * @throws IOException when the directory cannot be read
+     * @throws IOException if the directory cannot be read
      */
     public static Path folder(Path directory, String storage) throws IOException {
         return list(directory).stream()
@@ -77,15 +78,15 @@ public record StoredData(Path folder, long newestName) {
     }
 
     /**
-     * The files of log and snapshots, by name.
+     * Returns the log and snapshot files, sorted by name.
      *
-     * @throws IOException when the folder cannot be read
+     * @throws IOException if the directory cannot be read
      */
     public List<Path> files() throws IOException {
         return list(folder).stream().filter(file -> zxidOf(file) >= 0).toList();
     }
 
-    /** The zxid in the name of a file of a log or a snapshot, -1 for any other file. */
+    /** Returns the zxid in the name of a log or snapshot file, or -1 for any other file. */
     public static long zxidOf(Path file) {
         Matcher name = FILE.matcher(String.valueOf(file.getFileName()));
         if (!name.matches()) {
@@ -94,7 +95,7 @@ public record StoredData(Path folder, long newestName) {
         return Long.parseUnsignedLong(name.group(1) == null ? name.group(2) : name.group(1), 16);
     }
 
-    /** The id of the storage that keeps its data here; empty when the name is not that of a storage's folder. */
+    /** Returns the id of the storage that owns this directory, or an empty string if the name does not identify one. */
     public String storage() {
         String name = String.valueOf(folder.getFileName());
         Matcher form = FOLDER.matcher(name);

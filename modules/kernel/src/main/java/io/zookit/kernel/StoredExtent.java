@@ -8,24 +8,24 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
- * How far the data of a storage goes.
+ * A summary of how recent the data of a storage is.
  *
- * @param zxid the newest transaction of log and snapshots, 0 for none
- * @param epoch the newest epoch that its server has promised to take part in, at least that of the zxid
- * @param timeMillis when the last transaction of the log was made, 0 when the log is empty
- * @param givenAway whether the data was converted, and is to be served by another storage since
+ * @param zxid the newest transaction in the log and the snapshots, or 0 if there is none
+ * @param epoch the server's accepted epoch, which is at least the epoch of the zxid
+ * @param timeMillis the timestamp of the last transaction in the log, or 0 if the log is empty
+ * @param givenAway whether the data was converted to another storage, which should serve it from then on
  */
 public record StoredExtent(long zxid, long epoch, long timeMillis, boolean givenAway) {
-    /** The value in which a conversion notes that another storage has the data now. */
+    /** The name of the stored value with which a conversion records that another storage now has the data. */
     public static final String GIVEN_TO = "givenTo";
 
     private static final String ACCEPTED_EPOCH = "acceptedEpoch";
-    /** Session id, cxid and zxid stand before it. */
+    /** The offset of the timestamp in a transaction header, after the session id, cxid and zxid. */
     private static final int TIME_AT = 20;
-    /** The clocks of two machines may differ by less. */
+    /** The tolerated clock skew between machines. */
     private static final long CLOCKS_MILLIS = 5 * 60_000;
 
-    /** Reads it from an open storage. */
+    /** Reads the extent of an open storage. */
     public static StoredExtent of(Storage storage) {
         long logged = storage.log().lastZxid();
         long zxid =
@@ -51,9 +51,9 @@ public record StoredExtent(long zxid, long epoch, long timeMillis, boolean given
     }
 
     /**
-     * Whether a server that serves this data would serve the older of two.
+     * Returns whether this data is stale compared with that of another storage.
      *
-     * @param other what another storage of the same server holds
+     * @param other the extent of another storage of the same server
      */
     boolean isOlderThan(StoredExtent other) {
         boolean wentOnElsewhere = timeMillis != 0 && other.timeMillis > timeMillis + CLOCKS_MILLIS;
@@ -63,7 +63,7 @@ public record StoredExtent(long zxid, long epoch, long timeMillis, boolean given
                 || (givenAway && !other.givenAway && other.zxid == zxid);
     }
 
-    /** For people. */
+    /** Returns a human-readable description. */
     @Override
     public String toString() {
         return Zxid.text(zxid) + ", epoch " + epoch

@@ -4,14 +4,14 @@ import io.zookit.spi.ServerClock;
 import java.security.SecureRandom;
 
 /**
- * What a server gives its plugins besides settings.
+ * The environment that a server provides to its plugins in addition to their settings.
  *
- * @param serverName tells the threads of several servers in one process apart: {@code zookit-<serverName>-<role>}
- * @param clock the one clock of the server
- * @param randomSeed from which each plugin's random source is derived, in the order in which the plugins are made
+ * @param serverName distinguishes the threads of several servers in one process: {@code zookit-<serverName>-<role>}
+ * @param clock the server's clock
+ * @param randomSeed the seed from which the plugins' random sources are derived, in order of plugin creation
  */
 public record Surroundings(String serverName, ServerClock clock, long randomSeed) {
-    /** The machine's clock and an unpredictable seed. */
+    /** Returns an environment with the system clock and an unpredictable seed. */
     public static Surroundings ofMachine(String serverName) {
         return new Surroundings(serverName, ServerClock.system(), new SecureRandom().nextLong());
     }

@@ -9,10 +9,10 @@ import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What one plugin gets of its server.
+ * The context that the kernel passes to one plugin.
  *
- * @param loader the plugin's own, for its threads
- * @param numbers takes what the plugin measures
+ * @param loader the plugin's class loader, which becomes the context class loader of its threads
+ * @param numbers receives the metric sources that the plugin registers
  */
 record SurroundingsOfPlugin(
         Settings settings,
