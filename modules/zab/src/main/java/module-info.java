@@ -1,4 +1,4 @@
-/** Consensus of an ensemble: election, discovery, synchronisation and broadcast, without input or output of its own. */
+/** The Zab consensus protocol without I/O: election, discovery, synchronization and broadcast. */
 module io.zookit.zab {
     requires transitive io.zookit.wire;
     requires static org.jspecify;

@@ -6,31 +6,39 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who has accepted a leader's epoch, and whether that is enough to begin with the leader's history: quorums of the members, and of the
- * next ones while a reconfiguration is undecided, none of which has a newer history.
+ * Tracks the ACKEPOCH messages of discovery and decides whether the leader may start the epoch with its own history.
+ * That requires a quorum of the current membership, and of the proposed one while a reconfiguration is undecided, in
+ * which no server has a newer history than the leader.
  *
- * <p>One kind of newer history does not stand in the way: that of a voter of the next members only, when the reconfiguration cannot have
- * been decided. Too many of those who had to acknowledge it do not have it, and by accepting this epoch they promise that no earlier
- * leader will hear otherwise of them. So the next members have never decided anything by themselves, and all that was decided is in the
- * histories of a quorum of the members. Without this rule an ensemble in which such a voter is ahead would look for a leader for ever:
- * it is needed, no other server is as new, and the members that have not heard of it cannot vote for it.
+ * <p>There is one exception. A newer history is ignored if its server is a voter only in the proposed membership and
+ * the reconfiguration cannot have been committed. That is the case when the servers that lack the reconfiguration are
+ * so many that the rest are no quorum: by accepting this epoch, they promise not to acknowledge it to an earlier
+ * leader. The proposed membership has then never committed anything on its own, and every committed transaction is in
+ * the histories of a quorum of the current membership.
+ *
+ * <p>Without this exception, an ensemble in which such a voter is ahead would never elect a leader: the voter is needed
+ * for a quorum, no other server is as up to date, and the members that have not received the reconfiguration cannot
+ * vote for it.
  */
 final class Acceptance {
     private final Core core;
 
-    /** The history the leader wants to begin with. */
+    /** The last zxid of the leader's initial history. */
     private final long historyEnd;
 
-    /** The reconfiguration that is under way, 0 for none. Members that a file names are no transaction, and so in no log. */
+    /**
+     * The zxid of the pending reconfiguration, or 0. A membership from a configuration file is not a transaction and is
+     * in no log, so it also gives 0.
+     */
     private final long changeZxid;
 
-    /** Voters whose history is not newer; also if their link is gone again. */
+    /** Voters that accepted the epoch and have no newer history. They remain here after they disconnect. */
     private final SortedSet<Long> acceptors = new TreeSet<>();
 
-    /** Those of them, and perhaps the leader, whose history ends before the reconfiguration that is under way. */
+    /** The acceptors, and possibly the leader, whose history ends before the pending reconfiguration. */
     private final SortedSet<Long> unaware = new TreeSet<>();
 
-    /** Voters of the next members only whose history is newer. */
+    /** Servers that have a newer history and are voters only in the proposed membership. */
     private final SortedSet<Long> ahead = new TreeSet<>();
 
     Acceptance(Core core, long historyEnd) {
@@ -48,7 +56,10 @@ final class Acceptance {
         }
     }
 
-    /** A learner accepts the epoch. Whether it can stay: not with a newer history that may count. */
+    /**
+     * Records an ACKEPOCH. Returns false if the learner must be dropped because it has a newer history that cannot be
+     * ignored.
+     */
     boolean add(Learner learner, QuorumMessage.AckEpoch ack) {
         long id = learner.serverId();
         boolean counts = ack.currentEpoch() != -1 && core.isVoter(id) && !learner.isObserver();
@@ -69,13 +80,16 @@ final class Acceptance {
         return ack.currentEpoch() > ours || (ack.currentEpoch() == ours && ack.lastZxid() > historyEnd);
     }
 
-    /** Whether a learner's history is newer and will count: so many have the reconfiguration that it may be decided. */
+    /**
+     * Returns whether a learner's newer history can no longer be ignored, because enough servers have the
+     * reconfiguration that it may be committed.
+     */
     boolean isOvertakenBy(Learner learner) {
         return ahead.contains(learner.serverId())
                 && core.quorum().holds(id -> !unaware.contains(id) && (hasAccepted(id) || ahead.contains(id)));
     }
 
-    /** Whether the leader may begin. */
+    /** Returns whether the leader may start synchronization. */
     boolean isEnough() {
         if (core.quorum().holds(this::hasAccepted)) {
             return true;

@@ -9,16 +9,15 @@ import java.util.Map;
 import java.util.SortedSet;
 
 /**
- * What a node is at the moment. A role object lives as long as the role: whatever belongs to it goes with it.
- *
+ * The current role of a node. A new object is created for each role and holds all state that ends with the role.
  * <pre>
- *   Looking    a quorum votes for one  ► Leading, Following or Observing
- *   Following  the leader is lost      ► Looking
- *   Observing  the leader is lost      ► Looking
- *   Leading    the quorum is lost, the storage hangs, the epoch is full, or another server has to lead ► Looking
+ * Looking    a quorum votes for a candidate  ► Leading, Following or Observing
+ * Following  the leader is lost              ► Looking
+ * Observing  the leader is lost              ► Looking
+ * Leading    the quorum is lost, the storage stalls, the epoch has no zxids left,
+ *            or another server must lead     ► Looking
  * </pre>
- *
- * Every transition goes through {@link Core#become}. Events that mean nothing to a role do nothing.
+ * Every transition goes through {@link Core#become}. A role ignores events that do not apply to it.
  */
 abstract class ActiveRole {
     final Core core;
@@ -39,15 +38,15 @@ abstract class ActiveRole {
         return LearnerCounts.NONE;
     }
 
-    /** The numbers of observers that have the history, by the names of their links. */
+    /** Returns the server ids of the synchronized observers, by link id. */
     Map<Long, Long> syncedObservers() {
         return Map.of();
     }
 
-    /** The role begins. */
+    /** Called when the role starts. */
     abstract void enter();
 
-    /** The role has ended; nothing of it is called again. */
+    /** Called when the role ends. The role receives no further events. */
     void leave() {}
 
     abstract void tick();
@@ -57,7 +56,7 @@ abstract class ActiveRole {
     /** An election link came up or went down. */
     void electionLinksChanged(long serverId, boolean up) {}
 
-    /** A voter voted, or told where it stands. */
+    /** Handles an election notification from a voter. */
     void voteReceived(long serverId, ElectionNotification vote) {}
 
     void leaderLinkUp(long link) {}
@@ -66,13 +65,13 @@ abstract class ActiveRole {
 
     void received(long link, QuorumMessage message) {}
 
-    /** More of the log is durable, or epochs are. */
+    /** Called when more of the log, the epochs or the sync mark has become durable. */
     void durableChanged() {}
 
-    /** The log was cut and the state reloaded, a snapshot was installed, or one was abandoned. */
+    /** Called after a truncation and reload, and after a snapshot was installed or abandoned. */
     void logReplaced() {}
 
-    /** Other members, known to be decided, than those this server goes by. */
+    /** Handles a committed membership that differs from the active one. */
     void decided(Membership members) {
         core.adopt(members);
     }
@@ -87,7 +86,10 @@ abstract class ActiveRole {
         return false;
     }
 
-    /** The servers that have this leader's history, itself among them; none while it does not lead. */
+    /**
+     * Returns the servers that are synchronized with this leader, including itself. Empty if this server is not
+     * leading.
+     */
     SortedSet<Long> synced() {
         return Collections.emptySortedSet();
     }

@@ -5,8 +5,8 @@ import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage;
 
 /**
- * The transactions of an epoch at its leader: proposed in order, committed in order, each once a quorum has it durably. The leader's
- * own disk counts like any other.
+ * The leader's broadcast phase. Proposes the transactions of one epoch in order, and commits them in order once they
+ * are durable on a quorum. The leader's own log counts as one acknowledgement, like that of any other voter.
  */
 final class Broadcast {
     private final Core core;
@@ -14,16 +14,19 @@ final class Broadcast {
     private long epoch;
     private boolean begun;
 
-    /** The epoch has had its last transaction. */
+    /** Whether the last zxid of the epoch has been proposed. */
     private boolean full;
 
     private long lastProposed;
     private long committedZxid;
 
-    /** The zxid of the reconfiguration under way, 0 for none. */
+    /** The zxid of the pending reconfiguration, or 0. */
     private long reconfigurationZxid;
 
-    /** Who leads after a reconfiguration that was decided, {@link Membership#NO_SERVER} while this server goes on. */
+    /**
+     * The successor chosen by a committed reconfiguration, or {@link Membership#NO_SERVER} if this server remains the
+     * leader.
+     */
     private long nextLeader = Membership.NO_SERVER;
 
     Broadcast(Core core, Learners learners) {
@@ -32,13 +35,13 @@ final class Broadcast {
         this.committedZxid = core.log.lastZxid();
     }
 
-    /** The epoch is chosen and accepted. */
+    /** Sets the epoch after a quorum has accepted it. */
     void choose(long epoch) {
         this.epoch = epoch;
         this.lastProposed = Zxid.of(epoch, 0);
     }
 
-    /** A quorum has the leader's history: transactions may flow. */
+    /** Enables proposals. Called once a quorum has the leader's history. */
     void begin() {
         begun = true;
     }
@@ -55,7 +58,9 @@ final class Broadcast {
         return lastProposed;
     }
 
-    /** What a quorum has; before the broadcast begins, the history it begins with. */
+    /**
+     * Returns the last committed zxid. Before the broadcast starts, this is the end of the leader's initial history.
+     */
     long committedZxid() {
         return committedZxid;
     }
@@ -98,13 +103,13 @@ final class Broadcast {
         return true;
     }
 
-    /** A learner says what it has durably. */
+    /** Handles a learner's acknowledgement that its log is durable up to a zxid. */
     void acknowledged(Learner learner, long zxid) {
         if (zxid > lastProposed || Zxid.counter(zxid) == 0 || !learner.isLive() || learner.isObserver()) {
             learners.drop(learner, "acknowledged " + Zxid.text(zxid) + ", which it was not sent to acknowledge");
         } else {
             learner.acked(zxid, core.nowMillis());
-            // What is committed needs no further quorum, and most acknowledgements come after it.
+            // Most acknowledgements arrive after the commit and need no quorum check.
             if (learner.isSynced() && zxid > committedZxid) {
                 commitIfEnough();
             }
@@ -113,7 +118,10 @@ final class Broadcast {
 
     // ---- commits
 
-    /** Commits, in order, whatever a quorum has durably. May end the role: an epoch that is full, another leader designated. */
+    /**
+     * Commits, in order, every transaction that is durable on a quorum. Ends the role if the epoch has no zxids left or
+     * a reconfiguration has designated another leader.
+     */
     void commitIfEnough() {
         if (!begun) {
             return;
@@ -133,7 +141,10 @@ final class Broadcast {
         }
     }
 
-    /** Up to a reconfiguration the old membership decides; it and what follows need both. Never more than to it at once. */
+    /**
+     * Returns the highest zxid that can be committed now. Transactions before a pending reconfiguration need a quorum
+     * of the old membership. The reconfiguration needs quorums of both, and the result never goes beyond it.
+     */
     private long committable() {
         long reached = newestWith(core.committedQuorum());
         if (reconfigurationZxid == 0 || reached < reconfigurationZxid) {
@@ -143,7 +154,7 @@ final class Broadcast {
         return both ? reconfigurationZxid : reconfigurationZxid - 1;
     }
 
-    /** The newest zxid that a quorum has durably; each candidate is what some server has. */
+    /** Returns the highest zxid that is durable on a quorum. Only the servers' last durable zxids need to be tried. */
     private long newestWith(Quorum quorum) {
         long newest = newestWith(quorum, core.log.durableZxid(), committedZxid);
         for (Learner learner : learners.all()) {
@@ -164,7 +175,7 @@ final class Broadcast {
         return learner != null && learner.isSynced() ? learner.ackedZxid() : 0;
     }
 
-    /** Tells learners what has been committed up to a zxid. */
+    /** Sends the learners the commits up to a zxid. */
     private void announce(long zxid) {
         RecentLog recent = core.log.recent();
         for (int i = recent.indexAfter(committedZxid); i < recent.size() && recent.zxid(i) <= zxid; i++) {
@@ -201,7 +212,10 @@ final class Broadcast {
 
     // ---- reconfiguration
 
-    /** Who leads the next membership: this server if it may stay, otherwise the member that has acknowledged most. */
+    /**
+     * Chooses the leader of the proposed membership: this server if it remains a voter with the same addresses,
+     * otherwise the voter with the highest acknowledged zxid.
+     */
     private long designatedLeader() {
         Membership next = core.newestMembership();
         Member self = next.member(core.serverId());
@@ -232,7 +246,10 @@ final class Broadcast {
         }
     }
 
-    /** Others may have the reconfiguration durably first: the client that asked for it here is answered before this server stops to serve. */
+    /**
+     * Steps down once the reconfiguration is also committed locally; it may have become durable on a quorum of other
+     * servers first. A local client that requested it thus gets its response before this server stops serving.
+     */
     private void handOverIfDone() {
         core.commit(committedZxid);
         if (core.committedZxid() == committedZxid) {

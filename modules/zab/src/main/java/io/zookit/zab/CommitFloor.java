@@ -3,23 +3,28 @@ package io.zookit.zab;
 import io.zookit.model.Zxid;
 
 /**
- * The rule of the commit floor: a server never gives up what it knows to be committed. The newest transaction that it knows to be
- * committed is its floor. Behind the floor a leader may cut its log, since what stands there may never have counted; a leader whose history ends
- * before the floor is left, even if a quorum has elected it: it has lost data, or never had it.
+ * Enforces the commit floor: a server never discards a transaction that it knows to be committed. The floor is the
+ * highest zxid known to be committed. A leader may truncate the log above the floor, because those transactions may
+ * never have been committed. A leader whose history ends below the floor has lost data or never had it, and is rejected
+ * even if a quorum elected it.
  *
- * <p>By Zab no leader can ask for less, as long as no majority of the voters has lost its data. Then an empty server may lead, and what
- * is left with others must outlast it.
+ * <p>Zab guarantees that no leader's history ends below the floor unless a majority of the voters has lost its data. In
+ * that case an empty server may become the leader, and the data on the remaining servers must survive it.
  *
- * <p>The floor survives a restart. It is saved with the first commit, then at most once in {@value #SAVE_PAUSE_MILLIS} ms, since each time
- * costs the log thread a sync. So after a crash it may be a little lower than it was; {@link HistoryOrigin} covers what that leaves open.
+ * <p>The floor survives a restart. It is saved at the first commit and then at most once every
+ * {@value #SAVE_PAUSE_MILLIS} ms, because each save costs the log thread an fsync. After a crash it may therefore be
+ * slightly lower than before; {@link HistoryOrigin} covers the resulting gap.
  */
 final class CommitFloor {
     private static final int SAVE_PAUSE_MILLIS = 2_000;
 
-    /** How often a leader of an epoch before the floor is met before that is said: an old leader may not have heard of its end. */
+    /**
+     * The number of encounters with a leader whose epoch is below the floor before the conflict is reported. A deposed
+     * leader may not have noticed yet that it was replaced.
+     */
     private static final int OUTRANKED_MAX = 3;
 
-    /** How long the same thing is not said again. */
+    /** The minimum interval between reports of a conflict. */
     private static final int SAY_AGAIN_MILLIS = 60_000;
 
     /** How long a voter with another history but no writes has to discard it before the conflict is reported. */
@@ -41,18 +46,18 @@ final class CommitFloor {
         this.savedOrigin = stored.origin();
     }
 
-    /** The newest transaction that this server knows to be committed, 0 for none. */
+    /** Returns the highest zxid that this server knows to be committed, or 0. */
     long zxid() {
         return zxid;
     }
 
-    /** Everything up to a transaction is committed, and durable here. */
+    /** Raises the floor to a zxid that is committed and locally durable. */
     void rise(long committedZxid) {
         zxid = Math.max(zxid, committedZxid);
         saveIfDue();
     }
 
-    /** Forgets the floor of a history that is about to be discarded. The storage saves that first. */
+    /** Clears the floor of a history that is about to be discarded. The storage saves this before the discard. */
     void reset() {
         zxid = 0;
         savedZxid = 0;
@@ -60,12 +65,15 @@ final class CommitFloor {
         core.effects.saveCommitted(savedZxid, savedOrigin);
     }
 
-    /** The origin that this server stands by: only what is committed has one for good. */
+    /** Returns the origin that this server reports. It is unknown until a commit makes the first transaction final. */
     long origin() {
         return zxid == 0 ? HistoryOrigin.UNKNOWN : core.log.origin();
     }
 
-    /** Without its origin, data that is left of an ensemble could not show the others what they have lost: that is noted at once. */
+    /**
+     * Returns when the next save is due. A newly known origin is saved immediately: without it, a server with the
+     * ensemble's remaining data could not show the others that they have lost theirs.
+     */
     private long dueMillis() {
         return savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN
                 ? core.nowMillis()
@@ -90,9 +98,9 @@ final class CommitFloor {
     }
 
     /**
-     * Whether a history that ends with a zxid, or is to be cut there, would lack what is committed. Then it says so.
+     * Returns whether a history that ends at a zxid would lack committed transactions, and reports the conflict if so.
      *
-     * @param leader who wants this server to have it
+     * @param leader the leader that requests this history
      */
     boolean forbids(long leader, long lastZxid) {
         if (lastZxid >= zxid) {
@@ -106,7 +114,10 @@ final class CommitFloor {
         return true;
     }
 
-    /** A leader's epoch is before one that this server has promised. Perhaps it is even before the floor, and stays there. */
+    /**
+     * Handles a leader whose epoch is below this server's accepted epoch. Reports a conflict if the epoch is repeatedly
+     * below that of the floor as well.
+     */
     void meetsEpoch(long leader, long epoch) {
         if (Zxid.epoch(zxid) > epoch && ++outranked >= OUTRANKED_MAX) {
             say(
@@ -116,21 +127,21 @@ final class CommitFloor {
         }
     }
 
-    /** A leader whose zxids are later than the floor has a history without any data. */
+    /** Reports a leader whose zxids are above the floor but whose history contains no data. */
     void meetsEmpty(long leader) {
         say(
                 leader,
                 "server " + leader + " leads with a history without data, and this server has data that is committed");
     }
 
-    /** A leader has everything that this server knows of. */
+    /** Resets conflict reporting after a leader turned out to have everything that is committed here. */
     void isKept() {
         outranked = 0;
         discardDueMillis = Long.MAX_VALUE;
         sayMillis = Long.MIN_VALUE;
     }
 
-    /** A voter holds another history, with data of its own. */
+    /** Reports a voter whose committed history has a different origin. */
     void meetsStranger(long serverId) {
         if (core.election.hasNoWrites(serverId)) {
             discardDueMillis = Math.min(discardDueMillis, core.nowMillis() + DISCARD_PATIENCE_MILLIS);

@@ -12,9 +12,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What all roles of a node share, and the one place where a role ends and another begins. */
+/** Holds the state that all roles of a node share, and performs all role transitions. */
 final class Core {
-    /** The most learners that may wait for the outcome of an election. */
+    /** The maximum number of learner connections that may wait for the result of an election. */
     private static final int EARLY_LEARNERS_MAX = 256;
 
     final ZabSettings settings;
@@ -29,14 +29,16 @@ final class Core {
 
     private final Random random;
 
-    /** Learners that dialed before this server knew that it leads, with their first message once it has come. */
+    /** Links of learners that connected before this server became the leader, with their first message if any. */
     private final Map<Long, @Nullable QuorumMessage> earlyLearners = new LinkedHashMap<>();
 
     private Membership membership;
     private @Nullable Membership proposedMembership;
     private @Nullable Standing standing;
 
-    /** What is enough in the membership, and in the newest one; asked for every acknowledgement. */
+    /**
+     * The quorums of the active and the newest membership. Cached because acknowledgements are checked against them.
+     */
     private Quorum committedQuorum;
 
     private Quorum newestQuorum;
@@ -45,25 +47,28 @@ final class Core {
     private long committedZxid;
     private long lastLeaderLink;
 
-    /** Attempts to lead or follow that failed one after the other. */
+    /** The number of consecutive failed attempts to lead or follow. */
     private int failures;
 
-    /** The server that a reconfiguration has named to lead next, until the next vote. */
+    /** The leader designated by a reconfiguration. Cleared by the next vote. */
     private long designated = Membership.NO_SERVER;
 
     private boolean served;
     private boolean wantsSnapshot;
 
-    /** This server has no data, or not all of it: it votes only until it hears of a server with data. */
+    /** Whether this server lacks all or part of the data, and so must abstain once it finds a server with data. */
     private boolean yields;
 
-    /** This server has heard of one with data, or was not to vote from the start: it votes for no server. */
+    /** Whether this server casts no vote: it has found a server with data, or was not allowed to vote from startup. */
     private boolean abstains;
 
-    /** Whether this server may vote in spite of {@code abstains}, where too few servers have data and every voter has been heard. */
+    /**
+     * Whether this server may vote despite {@code abstains} when too few servers have data and every voter has
+     * responded.
+     */
     private final boolean mayHelp;
 
-    /** The server that it votes for in that case, {@link Membership#NO_SERVER} for none. */
+    /** The candidate that it votes for in that case, or {@link Membership#NO_SERVER}. */
     private long helped = Membership.NO_SERVER;
 
     private boolean saidSo;
@@ -107,7 +112,7 @@ final class Core {
         return settings.serverId();
     }
 
-    /** Whether the storage hangs: this server can neither lead nor help others to. */
+    /** Returns whether the storage is stalled. Such a server can neither lead nor help to elect a leader. */
     boolean storageHangs() {
         return storage.hangs(nowMillis);
     }
@@ -122,7 +127,7 @@ final class Core {
         return membership;
     }
 
-    /** The membership that is proposed and not yet committed, {@code null} when there is none. */
+    /** Returns the proposed but uncommitted membership, or {@code null}. */
     @Nullable
     Membership proposedMembership() {
         return proposedMembership;
@@ -135,30 +140,33 @@ final class Core {
         newestQuorum = newest == membership ? committedQuorum : newest.quorum();
     }
 
-    /** The log was cut: a reconfiguration behind its end was never made. */
+    /** Drops the pending reconfiguration if truncating the log to this zxid removed it. */
     void forgetProposedAfter(long zxid) {
         if (proposedMembership != null && proposedMembership.version() > zxid) {
             proposedMembership(null);
         }
     }
 
-    /** The whole history is another one: what counts of its reconfigurations the leader says. */
+    /** Drops the pending reconfiguration because the leader's history supersedes the one that contained it. */
     void forgetProposed() {
         proposedMembership(null);
     }
 
-    /** The newest membership this server has seen. */
+    /** Returns the proposed membership if it is newer than the active one, otherwise the active one. */
     Membership newestMembership() {
         Membership proposed = proposedMembership;
         return proposed != null && proposed.version() > membership.version() ? proposed : membership;
     }
 
-    /** Goes by another membership from here. */
+    /** Activates a membership. */
     void adopt(Membership next) {
         adoptWith(committedZxid, next);
     }
 
-    /** The same together with the commit that decides it: a listener that hears of the commit finds the new membership here. */
+    /**
+     * Activates a membership and commits the zxid that decides it. The membership is set first, so a listener that is
+     * notified of the commit already sees it.
+     */
     void adoptWith(long zxid, Membership next) {
         boolean changed = next != membership && !next.equals(membership);
         membership = next;
@@ -171,7 +179,7 @@ final class Core {
         }
     }
 
-    // ---- where the ensemble stands
+    // ---- ensemble status
 
     Standing standing() {
         Standing known = standing;
@@ -183,27 +191,29 @@ final class Core {
         return known;
     }
 
-    /** Members, or who has the history, are others than before. */
+    /** Invalidates the cached status after the membership or the set of synchronized servers has changed. */
     void standingChanged() {
         standing = null;
     }
 
-    /** What is enough: in the membership, and in the next one while it is under way. */
+    /**
+     * Returns the required quorum: of the active membership and, during a reconfiguration, also of the proposed one.
+     */
     Quorum quorum() {
         return newestQuorum == committedQuorum ? committedQuorum : new Quorum.Both(committedQuorum, newestQuorum);
     }
 
-    /** What is enough for what was proposed before a membership that is under way. */
+    /** Returns the quorum of the active membership, which suffices for proposals before a pending reconfiguration. */
     Quorum committedQuorum() {
         return committedQuorum;
     }
 
-    /** What the membership that is under way needs, in addition. */
+    /** Returns the additional quorum that a pending reconfiguration requires. */
     Quorum newestQuorum() {
         return newestQuorum;
     }
 
-    /** The voters of the membership and of the next one. */
+    /** Returns the voters of the active and the proposed membership. */
     SortedSet<Long> voters() {
         SortedSet<Long> voters = new TreeSet<>(membership.voters());
         voters.addAll(newestMembership().voters());
@@ -220,7 +230,7 @@ final class Core {
         return committedZxid;
     }
 
-    /** Raises the watermark as far as a zxid, but never beyond what is durable here. */
+    /** Raises the commit watermark to a zxid, but never beyond what is locally durable. */
     void commit(long zxid) {
         long reached = Math.min(zxid, log.durableZxid());
         if (reached > committedZxid) {
@@ -238,7 +248,7 @@ final class Core {
 
     // ---- roles
 
-    /** Ends the role and begins another one. */
+    /** Ends the current role and starts the next one. */
     void become(ActiveRole next) {
         role.leave();
         role = next;
@@ -256,7 +266,7 @@ final class Core {
         }
     }
 
-    /** Ends the role, for whatever reason, and looks for a leader again. */
+    /** Ends the current role and starts a new election. */
     void lookAgain() {
         failures = served ? 0 : failures + 1;
         endService();
@@ -280,13 +290,13 @@ final class Core {
         become(new Looking(this));
     }
 
-    /** The same after a reconfiguration that gives the ensemble another leader: the first vote is for that one. */
+    /** Starts a new election after a reconfiguration has designated a leader. The first vote is for that server. */
     void lookFor(long leader) {
         designated = leader;
         lookAgain();
     }
 
-    /** The server to vote for first, {@link Membership#NO_SERVER} when none was named; said once. */
+    /** Returns and clears the designated leader; {@link Membership#NO_SERVER} if there is none. */
     long takeDesignated() {
         long named = designated;
         designated = Membership.NO_SERVER;
@@ -300,7 +310,7 @@ final class Core {
         }
     }
 
-    /** The role is served in from here. A server that gets so far has what a quorum has. */
+    /** Starts serving in the current role. At this point the server has the history of a quorum. */
     void serve(long epoch) {
         served = true;
         yields = false;
@@ -311,7 +321,7 @@ final class Core {
         effects.roleChanged(role.state(), epoch, role.leader());
     }
 
-    /** How long to wait before the next attempt: nothing at first, then longer each time, and never in step with others. */
+    /** Returns the delay before the next attempt: zero at first, then an exponential backoff with jitter. */
     int retryPauseMillis() {
         if (failures == 0) {
             return 0;
@@ -325,7 +335,10 @@ final class Core {
         return --lastLeaderLink;
     }
 
-    /** The leader must be asked for a snapshot: what it wants removed stands in ours. */
+    /**
+     * Returns whether this server must request a snapshot, because the leader wants to truncate transactions that the
+     * local snapshot contains.
+     */
     boolean wantsSnapshot() {
         return wantsSnapshot;
     }
@@ -335,19 +348,19 @@ final class Core {
     }
 
     /**
-     * Whether this server leaves it to others to elect a leader: it has no data, or not all of it, and may have lost it. Until a leader has
-     * brought it up to date it counts as one that is down.
+     * Returns whether this server abstains from elections because it lacks all or part of the data and may have lost
+     * it. It is treated as down until a leader has synchronized it.
      */
     boolean abstains() {
         return abstains;
     }
 
-    /** Whether this server has lost data, or has only a part of it: it is no candidate. */
+    /** Returns whether this server has lost data or has only part of it, and therefore cannot be a candidate. */
     boolean isIncomplete() {
         return abstains || syncMark.isPart();
     }
 
-    /** Notes what this server lacks when it begins to follow a leader. */
+    /** Saves the sync mark that applies when this server starts to follow a leader. */
     void noteWhatIsMissing(long leader) {
         if (abstains) {
             syncMark.make(Unsynced.YES);
@@ -356,7 +369,7 @@ final class Core {
         }
     }
 
-    /** An election goes on without a decision: says once, for people, if that is because this server has only a part of the data. */
+    /** Notifies the operator, once, if an election does not finish because this server has only part of the data. */
     void sayWhatIsMissing() {
         if (syncMark.isPart() && !isVoter(election.vote().leader()) && !saidSo) {
             saidSo = true;
@@ -364,14 +377,18 @@ final class Core {
         }
     }
 
-    /** Whether a history can be that of a leader, as far as this server knows: it does not end before what is committed. */
+    /**
+     * Returns whether a history that ends at a zxid is acceptable for a leader: it must not end below the commit floor,
+     * and must not be empty if this server has part of the data.
+     */
     boolean mayLeadWith(long lastZxid) {
         return lastZxid >= floor.zxid() && (lastZxid > 0 || !syncMark.isPart());
     }
 
     /**
-     * Hears of a server that has data; returns whether that ends this server's part in elections. A server that only comes late to an ensemble that
-     * has its leader will have the data in a moment, and no operator needs to know.
+     * Handles a vote from a server that has data, and returns whether this server starts to abstain because of it. The
+     * operator is notified only if the sender is looking for a leader: a server that joins a running ensemble late
+     * receives the data shortly.
      */
     boolean yieldsTo(long serverId, ElectionNotification vote) {
         boolean looking = vote.state() == PeerState.LOOKING;
@@ -386,26 +403,27 @@ final class Core {
     }
 
     /**
-     * Whether this server, though it has lost its data, may help to elect one that has some. See {@link Looking#helpIfAllAreHeard}.
+     * Returns whether this server, although it has lost its data, may help to elect a server that has data. See
+     * {@link Looking#helpIfAllAreHeard}.
      */
     boolean mayHelp() {
         return abstains && mayHelp;
     }
 
-    /** Votes for a server in spite of that, or for none any more. */
+    /** Records the candidate that this server supports although it abstains; {@link Membership#NO_SERVER} clears it. */
     void help(long serverId) {
         helped = serverId;
     }
 
-    /** Whether this server's promise to a leader counts. */
+    /** Returns whether this server's ACKEPOCH may count toward the given leader's quorum. */
     boolean isWitnessFor(long leader) {
         return !abstains || helped == leader;
     }
 
     /**
-     * Whether this server leads and has nothing, and another one that looks for a leader has data and could lead. Those who have nothing
-     * have found each other before that one came; now they make way, and elect it. The data cannot be of this leader's own epoch: it would
-     * have it.
+     * Returns whether this leader must step down because its log is empty while a server that is looking for a leader
+     * has data and could lead. This happens when empty servers elected a leader before that server started; they now
+     * elect it instead. Its data cannot be from this leader's own epoch, or the leader would have it too.
      */
     boolean makesWayFor(long serverId, ElectionNotification vote) {
         boolean hasData = vote.leader() == serverId && Zxid.counter(vote.zxid()) > 0;
@@ -418,9 +436,10 @@ final class Core {
     }
 
     /**
-     * Whether a server that looks for a leader proves that this one has lost its data: it has committed transactions, all of them older than
-     * the epoch of this server, which has none. That epoch would have begun with them, if this server and those it was in the epoch with had
-     * not lost them. What they agreed on since is worth nothing.
+     * Returns whether a vote proves that this server has lost its data. The sender is looking for a leader and has
+     * committed transactions, all older than this server's current epoch, while this server's log is empty. That epoch
+     * would have started with those transactions unless this server and the other participants had lost them, so
+     * everything they have agreed on since is void.
      */
     boolean hasLostWhatIsAt(long serverId, ElectionNotification vote) {
         return mayHelp
@@ -432,7 +451,7 @@ final class Core {
                 && Zxid.epoch(vote.zxid()) < epochs.current();
     }
 
-    // ---- learners that came early
+    // ---- learners that connect during an election
 
     void learnerLinkUp(long link) {
         if (role instanceof Looking && earlyLearners.size() < EARLY_LEARNERS_MAX) {
@@ -444,7 +463,10 @@ final class Core {
         }
     }
 
-    /** Keeps what an early learner said; a second message before it was answered is one too many. */
+    /**
+     * Buffers the first message of an early learner, and closes the link if a second one arrives before the response.
+     * Returns whether the link belongs to an early learner.
+     */
     boolean keepForLater(long link, QuorumMessage message) {
         if (!earlyLearners.containsKey(link)) {
             return false;
@@ -460,7 +482,7 @@ final class Core {
         earlyLearners.remove(link);
     }
 
-    /** Hands the early learners to the leader they hoped for. */
+    /** Passes the early learners and their buffered messages to the new leader role. */
     void admitEarlyLearners(Leading leading) {
         Map<Long, @Nullable QuorumMessage> waiting = new LinkedHashMap<>(earlyLearners);
         earlyLearners.clear();
@@ -473,7 +495,7 @@ final class Core {
         }
     }
 
-    // ---- the end
+    // ---- stopping
 
     void stop(String reason) {
         if (!stopped) {
@@ -484,7 +506,7 @@ final class Core {
         }
     }
 
-    /** The epoch of the newest transaction; what a recovered server has at least taken part in. */
+    /** Returns the epoch of the last logged transaction, a lower bound for this server's current epoch. */
     long epochOfLog() {
         return Zxid.epoch(log.lastZxid());
     }

@@ -11,14 +11,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This server's standing vote, and the servers that can be told of it. It outlives the roles: a settled server still answers those that
- * look for a leader (fast leader election, as every server of an ensemble must play it).
+ * Holds this server's current vote and sends it to its peers (fast leader election). It outlives the roles, because a
+ * server that already has a leader must still respond to servers that are looking for one.
  */
 final class Election {
-    /** The most servers without a vote whose questions are remembered. */
+    /** The maximum number of non-voters whose last notification is remembered. */
     private static final int ASKED_MAX = 256;
 
-    /** The round of a question: before every round there is. */
+    /** The round number of a probe, lower than that of any real round. */
     static final long NO_ROUND = 0;
 
     private record Asked(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
@@ -26,22 +26,22 @@ final class Election {
     private final Core core;
     private final ElectionReach reach = new ElectionReach();
 
-    /** What was asked last, by servers without a vote. */
+    /** The last notification from each non-voter. */
     private final Map<Long, Asked> asked = new LinkedHashMap<>();
 
-    /** Servers that have shown that they only observe. */
+    /** Voters that are currently acting as observers. */
     private final SortedSet<Long> observing = new TreeSet<>();
 
-    /** The origins of the histories of voters that hold committed data, as far as they tell; unknown ones as well. */
+    /** The history origins that voters with committed data have reported, including unknown origins. */
     private final Map<Long, Long> origins = new TreeMap<>();
 
-    /** The voters among them whose history holds no client write. */
+    /** The voters in {@code origins} whose history contains no client write. */
     private final SortedSet<Long> withoutWrites = new TreeSet<>();
 
     private long round;
     private Vote vote = new Vote(Membership.NO_SERVER, 0, 0);
 
-    /** The configuration as it is sent with every vote; rebuilt when the membership is another one. */
+    /** The configuration text that is sent with every vote. Rebuilt when one of its inputs changes. */
     private byte[] config = {};
 
     private Membership configOf;
@@ -71,7 +71,7 @@ final class Election {
         this.vote = vote;
     }
 
-    /** The epoch is established: from here the answers to those who look for a leader name it. */
+    /** Records the established epoch, which is from now on reported to servers that are looking for a leader. */
     void established(long epoch) {
         vote = new Vote(vote.leader(), vote.zxid(), epoch);
     }
@@ -88,7 +88,10 @@ final class Election {
         reach.down(serverId);
     }
 
-    /** What a vote says of the sender: without a candidate it is no voter, as far as it knows; one that can be elected is. */
+    /**
+     * Records a notification and what it implies about the sender's role. A sender without a candidate does not
+     * consider itself a voter; a sender that votes for itself, follows or leads does.
+     */
     void heard(long serverId, ElectionNotification received) {
         reach.heard(serverId, core.nowMillis());
         boolean looks = received.state() == PeerState.LOOKING;
@@ -99,7 +102,7 @@ final class Election {
         }
     }
 
-    /** A voter tells that it holds committed data, and its origin if it knows it; or that it holds none (any more). */
+    /** Records whether a voter's notification reports committed data and, if so, the origin of that data. */
     void heardOrigin(long serverId, byte @Nullable [] told) {
         withoutWrites.remove(serverId);
         if (!HistoryOrigin.isTold(told)) {
@@ -112,7 +115,7 @@ final class Election {
         }
     }
 
-    /** Whether a voter has told that it knows a transaction of its history to be committed. */
+    /** Returns whether a voter has reported that its history contains a committed transaction. */
     boolean hasCommitted(long serverId) {
         return origins.containsKey(serverId);
     }
@@ -127,8 +130,8 @@ final class Election {
     }
 
     /**
-     * Whether a voter holds committed data that began separately from the data of this server. Neither may ever take the other's history:
-     * where zxids happen to be the same, they would mix.
+     * Returns whether a voter has committed data with a different origin than this server's. Neither may ever
+     * synchronize from the other: equal zxids could denote different transactions, and the histories would mix.
      */
     boolean isStranger(long serverId) {
         long ours = core.floor.origin();
@@ -136,7 +139,7 @@ final class Election {
         return ours != HistoryOrigin.UNKNOWN && theirs != HistoryOrigin.UNKNOWN && ours != theirs;
     }
 
-    /** A server has shown that it observes, or that it follows. */
+    /** Records whether a server acts as an observer or as a follower. */
     void observes(long serverId, boolean observes) {
         if (!observes) {
             observing.remove(serverId);
@@ -146,8 +149,9 @@ final class Election {
     }
 
     /**
-     * Whether a server is of no use to a leader before it has the leader's history: an observer that is to be a voter, and has not heard
-     * so. Its vote may be for the right one, but it will observe.
+     * Returns whether a server is an observer that is being promoted to a voter but has not received that change yet.
+     * Whatever it votes for, it connects as an observer, so it cannot count toward a quorum until it has the leader's
+     * history.
      */
     boolean onlyObserves(long serverId) {
         return core.membership().isObserver(serverId) && observing.contains(serverId);
@@ -166,8 +170,9 @@ final class Election {
     }
 
     /**
-     * Whether a server without a vote gets an answer. The same question again, before a server that waits for the answer would repeat it, does not:
-     * two servers that each take the other for a stranger would otherwise never stop.
+     * Returns whether to respond to a non-voter. An identical notification that arrives sooner than a waiting server
+     * would resend it gets no response. Otherwise two servers that each consider the other a non-voter would respond to
+     * each other forever.
      */
     boolean mayAnswer(long serverId, ElectionNotification vote) {
         long now = core.nowMillis();
@@ -183,7 +188,7 @@ final class Election {
         return !repeated;
     }
 
-    /** Tells every other voter that has a link. */
+    /** Sends the current vote to every other connected voter. */
     void tellVoters() {
         for (long voter : core.voters()) {
             if (voter != core.settings.serverId() && reach.isLinked(voter)) {
@@ -192,12 +197,12 @@ final class Election {
         }
     }
 
-    /** A leader is looked for: voters that are silent from here on are asked, and dialed again. */
+    /** Starts measuring silence at the beginning of an election. Silent voters are probed and then reconnected. */
     void listen() {
         reach.listen(core.nowMillis());
     }
 
-    /** Sees to links with all other voters that work. */
+    /** Requests a connection to each other voter whose link is missing or appears dead. */
     void connectVoters() {
         for (long voter : core.voters()) {
             if (voter != core.settings.serverId() && reach.needsLink(voter, core.nowMillis())) {
@@ -207,8 +212,8 @@ final class Election {
     }
 
     /**
-     * Asks the voters that are silent by a vote of no round: every server answers a vote of an earlier round, and heeds it no further. So a
-     * link that works is told from one that only looks whole.
+     * Probes silent voters with a vote of {@link #NO_ROUND}. Every server responds to a vote from an earlier round and
+     * otherwise ignores it, which distinguishes a working link from a half-open one.
      */
     void askSilent() {
         for (long voter : core.voters()) {

@@ -4,11 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which servers have an election link with this one, and whether it still carries anything. A link over a wire that was cut looks whole
- * for minutes, and so long after the wire is mended: only what is heard proves that it works.
+ * Tracks which servers have an election link to this one, and whether each link is alive. A connection broken by a
+ * network failure can appear open for minutes, even after the network has recovered. Only a received message proves
+ * that it works.
  */
 final class ElectionReach {
-    /** How long a server may say nothing before it is asked for a word. After twice the time its link counts as a dead one. */
+    /** The silence after which a server is probed. After twice this time its link is considered dead. */
     static final int QUIET_MILLIS = 1000;
 
     private static final class Link {
@@ -19,7 +20,7 @@ final class ElectionReach {
     private final Map<Long, Link> links = new HashMap<>();
     private long listeningSinceMillis;
 
-    /** Words are expected from here: before, silence meant nothing. */
+    /** Starts measuring silence. Earlier silence is ignored, because no messages were expected. */
     void listen(long nowMillis) {
         listeningSinceMillis = nowMillis;
     }
@@ -52,13 +53,16 @@ final class ElectionReach {
         }
     }
 
-    /** Whether a link is needed: there is none, or nothing has come over it for too long. */
+    /** Returns whether a new link is needed because there is none or it has been silent for too long. */
     boolean needsLink(long serverId, long nowMillis) {
         Link link = links.get(serverId);
         return link == null || silence(link, nowMillis) >= 2 * QUIET_MILLIS;
     }
 
-    /** Whether a question is due. None follows closely on a vote: it would replace one that still waits to be written. */
+    /**
+     * Returns whether a probe is due. No probe is sent shortly after a vote, because it would replace that vote if it
+     * is still waiting to be written.
+     */
     boolean needsQuestion(long serverId, long nowMillis) {
         Link link = links.get(serverId);
         return link != null

@@ -1,17 +1,17 @@
 package io.zookit.zab;
 
 /**
- * What the vote of a server is worth that has no data. It may be new in a new ensemble, and then its vote is needed. Or it has lost its
- * data: with its vote a server that is behind could become the leader, and what both no longer know would be gone.
+ * The voting policy of a server without data. If it is a new server in a new ensemble, its vote is needed. If it has
+ * lost its data, its vote could elect a server that is behind, and the transactions that both lack would be lost.
  *
- * <p>A server that was given all of the data by a leader votes like any other. For one that was given only a part of it, {@link Unsynced}
- * says whether it votes.
+ * <p>A server that a leader has fully synchronized votes normally. If synchronization was incomplete, {@link Unsynced}
+ * determines whether it votes.
  */
 public enum EmptyVote {
-    /** An operator has said that it is right to begin with nothing. */
+    /** The server votes, because an operator has confirmed that starting without data is intended. */
     ALWAYS,
-    /** It votes among servers that have nothing either. As soon as it hears of one that has, it leaves the election to those. */
+    /** The server votes among other empty servers, and abstains as soon as it finds a server with data. */
     AMONG_EMPTY,
-    /** It does not vote. */
+    /** The server does not vote. */
     NEVER
 }

@@ -3,8 +3,8 @@ package io.zookit.zab;
 import io.zookit.model.Check;
 
 /**
- * The two epochs a server must never forget: the one it has promised to, and the one it last took part in. Each has a value that was
- * asked to be saved and one that is durable.
+ * The two epochs that a server must persist: the accepted epoch, the latest that it has promised to a leader, and the
+ * current epoch, the latest that it has taken part in. Each has a requested and a durable value.
  */
 final class Epochs {
     private final ZabEffects effects;
@@ -53,7 +53,10 @@ final class Epochs {
         effects.saveEpochs(accepted, current);
     }
 
-    /** Takes part in the epoch of the newest transaction, if a crash or a lost link came before that could be said. */
+    /**
+     * Raises the current epoch to that of the last logged transaction, in case a crash or a lost link prevented the
+     * epoch from being saved.
+     */
     void raiseTo(long epoch) {
         if (current < epoch || accepted < current) {
             enter(Math.max(current, epoch));

@@ -7,11 +7,11 @@ import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
 
 /**
- * Follows a leader and votes on its proposals: each one is acknowledged once it is durable here. A server that the membership does
- * not know follows as well; its acknowledgements do not count.
+ * The follower role. Acknowledges each proposal once it is locally durable. A server that is not in the membership also
+ * follows, but its acknowledgements do not count toward a quorum.
  */
 final class Following extends Learning {
-    /** Proposals that are not acknowledged yet. */
+    /** The zxids of proposals that have not been acknowledged yet. */
     private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
 
     Following(Core core, long leader) {
@@ -42,7 +42,7 @@ final class Following extends Learning {
         }
     }
 
-    /** What was committed before NEWLEADER needs no acknowledgement: the answer to NEWLEADER was one. */
+    /** Acknowledges the durable proposals. Those committed before NEWLEADER are covered by the ACK of NEWLEADER. */
     private void acknowledge() {
         if (step() != Step.SERVING) {
             return;
@@ -55,7 +55,10 @@ final class Following extends Learning {
         }
     }
 
-    /** A leader that looks again in a later round, before it has begun to lead, will not come back to this one. */
+    /**
+     * Leaves the leader if a vote proves that it has lost its data, or if it has started a later election round before
+     * this server was synchronized, since it will not return to this round.
+     */
     @Override
     void voteReceived(long serverId, ElectionNotification vote) {
         if (step() == Step.SERVING && core.hasLostWhatIsAt(serverId, vote)) {

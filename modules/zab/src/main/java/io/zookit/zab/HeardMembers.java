@@ -4,32 +4,33 @@ import io.zookit.model.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner hears of the members while it takes over its leader's history: reconfigurations in it, and what NEWLEADER names. Those
- * that are decided count from UPTODATE on; one may be under way, and waits for its activation.
+ * Tracks the pending membership changes that a learner receives during synchronization: reconfigurations in the history
+ * and the membership in NEWLEADER. Committed changes take effect at UPTODATE. At most one can still be uncommitted; it
+ * waits for its activation.
  */
 final class HeardMembers {
     private final Core core;
 
-    /** What NEWLEADER has named. */
+    /** The membership in NEWLEADER. */
     private @Nullable Membership ofLeader;
 
-    /** The newest that has come as decided. */
+    /** The newest membership that is known to be committed. */
     private @Nullable Membership settled;
 
     HeardMembers(Core core) {
         this.core = core;
     }
 
-    /** A transaction of the history is a reconfiguration. */
+    /** Records a reconfiguration in the received history. */
     void inHistory(Membership next, long committedZxid) {
         settle(committedZxid);
         core.proposedMembership(next);
     }
 
     /**
-     * NEWLEADER names the members.
+     * Records the membership in NEWLEADER.
      *
-     * @throws MembershipFormatException when that is no text of members
+     * @throws MembershipFormatException if the text is not a valid membership
      */
     void ofLeader(byte[] config) {
         Membership named = Membership.parse(config);
@@ -40,8 +41,8 @@ final class HeardMembers {
     }
 
     /**
-     * Of what came so far, the committed part is decided. A leader may name members whose change is still under way; a version at the
-     * beginning of an epoch is that of a file, and nothing that could be undecided.
+     * Marks the received memberships up to a zxid as committed. A leader may send a membership that is still
+     * uncommitted. A version with counter 0 comes from a configuration file and needs no commit.
      */
     private void settle(long committedZxid) {
         settle(core.proposedMembership(), committedZxid);
@@ -56,7 +57,10 @@ final class HeardMembers {
         }
     }
 
-    /** The whole history has come, and counts up to a zxid: newer members that are decided, {@code null} when there are none. */
+    /**
+     * Returns the committed membership if it is newer than the active one, otherwise {@code null}. Called when the
+     * whole history has arrived and is committed up to the given zxid.
+     */
     @Nullable
     Membership decided(long committedZxid) {
         settle(committedZxid);
@@ -64,8 +68,9 @@ final class HeardMembers {
     }
 
     /**
-     * The leader is lost. Who was given a second reconfiguration knows that the first is decided, whatever becomes of this leader: none is
-     * proposed before the one before it counts. Without it quorums of the members before both would be asked for.
+     * Returns a membership to activate although the leader is lost, or {@code null}. A second reconfiguration in the
+     * log proves that the first is committed, because none is proposed before its predecessor is committed. Without
+     * this rule the server would require a quorum of the membership that preceded both.
      */
     @Nullable
     Membership decidedAnyway() {

@@ -5,19 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The extent of a server's history as far as its log holds it: which zxids are in it, without the transactions. Zxids of one epoch
- * have no gaps, so the last one of each epoch says everything.
+ * Describes which zxids a server's log contains, without the transactions. The zxids of an epoch have no gaps, so the
+ * last zxid of each epoch is sufficient.
  *
- * @param afterZxid where the log begins: every transaction after it, up to {@code lastZxid}, can be read, and the state at this very
- *     zxid is part of the history. The zxid of a snapshot, or of the oldest record, or 0
- * @param lastZxid the newest transaction, of log and snapshot; 0 for none
- * @param epochEnds the last zxid of each epoch that has transactions in the log, ascending; the last of them is {@code lastZxid}
+ * @param afterZxid the start of the log: every later transaction up to {@code lastZxid} can be read, and the state at
+ *     this zxid is part of the history. It is the zxid of a snapshot, that of the oldest record, or 0
+ * @param lastZxid the last transaction in the log or the snapshot, or 0 if there is none
+ * @param epochEnds the last zxid of each epoch that has transactions in the log, in ascending order; the last element
+ *     equals {@code lastZxid}
  */
 public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
-    /** Nothing happened yet. */
+    /** The history without any transaction. */
     public static final History EMPTY = new History(0, 0, List.of());
 
-    /** Checks that the parts fit. */
+    /** Validates that the epoch ends ascend from {@code afterZxid} to {@code lastZxid}. */
     public History {
         epochEnds = List.copyOf(epochEnds);
         long previous = afterZxid;
@@ -34,23 +35,23 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
         }
     }
 
-    /** A history without a log: the state at one zxid is all there is. */
+    /** Returns a history that consists of the state at a zxid and an empty log. */
     public static History startingAt(long zxid) {
         return new History(zxid, zxid, List.of());
     }
 
     /**
-     * Whether a transaction may be the next one: no zxid is ever left out, and an epoch begins with counter 1 (Zab: what is missing
-     * in a history was never promised by a server that holds what follows it).
+     * Returns whether a zxid may directly follow another. Zxids are never skipped, and each epoch starts with counter
+     * 1. Zab relies on this: a server that has a transaction also has everything that precedes it in the history.
      */
     public static boolean follows(long next, long previous) {
         return next == previous + 1 || (Zxid.epoch(next) > Zxid.epoch(previous) && Zxid.counter(next) == 1);
     }
 
     /**
-     * The newest point of this history that is not after a zxid.
+     * Returns the highest zxid of this history that is at most the given one.
      *
-     * @param zxid not before {@link #afterZxid}
+     * @param zxid at least {@link #afterZxid}
      */
     public long floor(long zxid) {
         long floor = afterZxid;
@@ -65,17 +66,20 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
         return floor;
     }
 
-    /** The end of the newest epoch but one: a later epoch stands on it, so a quorum has had everything up to it. */
+    /**
+     * Returns the end of the second newest epoch, or {@code afterZxid} if the log has fewer than two epochs. A later
+     * epoch builds on it, so a quorum has had everything up to it.
+     */
     long decidedZxid() {
         return epochEnds.size() < 2 ? afterZxid : epochEnds.get(epochEnds.size() - 2);
     }
 
-    /** The oldest transaction that is known of: the first in the log, or where the log begins; 0 for none. */
+    /** Returns the oldest known zxid: the first in the log or the start of the log, or 0 if there is none. */
     long firstZxid() {
         return epochEnds.isEmpty() ? afterZxid : Math.max(afterZxid, Zxid.of(Zxid.epoch(epochEnds.get(0)), 1));
     }
 
-    /** This history with one more transaction, which {@link #follows} the last. */
+    /** Returns this history extended by a transaction that {@link #follows} the last one. */
     History with(long zxid) {
         List<Long> ends = new ArrayList<>(epochEnds);
         if (!ends.isEmpty() && Zxid.epoch(ends.get(ends.size() - 1)) == Zxid.epoch(zxid)) {
@@ -86,9 +90,9 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
     }
 
     /**
-     * This history without what came after a zxid.
+     * Returns this history without the transactions after a zxid.
      *
-     * @param zxid a point of it
+     * @param zxid a zxid of this history
      */
     History upTo(long zxid) {
         if (zxid <= afterZxid) {
@@ -105,9 +109,9 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
     }
 
     /**
-     * This history once the log has forgotten its beginning.
+     * Returns this history after its log has been purged up to a zxid.
      *
-     * @param zxid a point of it
+     * @param zxid a zxid of this history
      */
     History after(long zxid) {
         List<Long> ends = new ArrayList<>();
@@ -119,7 +123,10 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
         return new History(zxid, lastZxid, ends);
     }
 
-    /** The point of this history with about so many transactions after it, counted as {@link #countAfter} does; 0 if it has fewer. */
+    /**
+     * Returns the zxid that has about the given number of transactions after it, counted as in {@link #countAfter}, or
+     * 0 if the history is shorter.
+     */
     long before(long transactions) {
         long left = transactions;
         for (int i = epochEnds.size() - 1; i >= 0; i--) {
@@ -132,7 +139,7 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
         return 0;
     }
 
-    /** About how many transactions stand after a zxid: an epoch's earlier part counts as long as the whole. */
+    /** Estimates the number of transactions after a zxid. Each later epoch is counted from counter 1. */
     long countAfter(long zxid) {
         long count = 0;
         for (long end : epochEnds) {

@@ -4,30 +4,32 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells apart histories that began separately. Their zxids may be the same, since every history begins with the first epochs, but their
- * first transactions are not: the header of a transaction names a session and a time. So the origin of a history is a hash of the header
- * of its first transaction. All members that hold the history compute the same one, and none has to be agreed on.
+ * Identifies a history, so that histories that started independently can be distinguished. Their zxids may be equal,
+ * since every history starts with the lowest epochs, but their first transactions differ, because a transaction header
+ * contains a session id and a time. The origin is therefore a hash of the first transaction's header. All members with
+ * the same history compute the same value, so no agreement is needed.
  *
- * <p>A server that holds committed data adds the origin to its votes, as a comment behind the list of members: servers that do not know of it
- * read over it. It adds {@link #UNKNOWN} if it does not know the origin, since the comment also says that there is committed data.
+ * <p>A server with committed data appends the origin to the member list in its votes, as a comment that servers without
+ * this extension ignore. If it does not know the origin it sends {@link #UNKNOWN}, because the comment also signals
+ * that the sender has committed data.
  */
 public final class HistoryOrigin {
-    /** The history is empty, or its beginning is gone and no other member has told the origin. */
+    /** The origin of an empty history, or of one whose start is gone and whose origin no other member has reported. */
     public static final long UNKNOWN = 0;
 
-    /** The length of the header that every transaction begins with. */
+    /** The length of a transaction header. */
     private static final int HEADER_BYTES = 32;
 
     private static final String LINE = "\n#origin=";
 
-    /** The numbers of the 64 bit hash FNV-1a. */
+    /** The constants of the 64-bit FNV-1a hash. */
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
 
     private static final long HASH_PRIME = 0x100000001b3L;
 
     private HistoryOrigin() {}
 
-    /** The origin of a history that begins with a transaction; never {@link #UNKNOWN}. */
+    /** Returns the origin of a history that starts with the given transaction; never {@link #UNKNOWN}. */
     public static long of(byte[] firstRecord) {
         long hash = HASH_BASIS;
         for (int i = 0; i < Math.min(HEADER_BYTES, firstRecord.length); i++) {
@@ -36,17 +38,20 @@ public final class HistoryOrigin {
         return hash == UNKNOWN ? HASH_BASIS : hash;
     }
 
-    /** A list of members with an origin behind it. */
+    /** Appends an origin comment to a member list. */
     static byte[] addTo(String members, long origin) {
         return (members + LINE + Long.toHexString(origin)).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether there is one behind a list of members, be it an unknown one: the sender holds committed data. */
+    /**
+     * Returns whether a member list has an origin comment, even with an unknown origin. If so, the sender has committed
+     * data.
+     */
     static boolean isTold(byte @Nullable [] config) {
         return config != null && new String(config, StandardCharsets.UTF_8).contains(LINE);
     }
 
-    /** The origin behind a list of members, {@link #UNKNOWN} when there is none that can be read. */
+    /** Parses the origin comment of a member list. Returns {@link #UNKNOWN} if it is absent or malformed. */
     static long in(byte @Nullable [] config) {
         if (config == null) {
             return UNKNOWN;

@@ -2,7 +2,7 @@ package io.zookit.zab;
 
 import io.zookit.wire.QuorumMessage;
 
-/** A learner's link to its leader: dialed a few times, then watched for silence. */
+/** A learner's connection to its leader, with a limited number of connection attempts and a read timeout. */
 final class LeaderLink {
     private static final int CONNECT_TRIES_MAX = 5;
     private static final int CONNECT_PAUSE_MILLIS = 100;
@@ -28,7 +28,7 @@ final class LeaderLink {
         core.effects.connectLeader(link, leader);
     }
 
-    /** Whether a link by that name is this one. */
+    /** Returns whether a link id is that of the current connection attempt. */
     boolean is(long name) {
         return name == link && retryMillis == Long.MAX_VALUE;
     }
@@ -45,7 +45,10 @@ final class LeaderLink {
         up = true;
     }
 
-    /** The leader's port may open a little later than its election ends. Whether it is dialed once more, after a pause. */
+    /**
+     * Schedules another connection attempt, if one is allowed, and returns whether it did. The leader's port may open
+     * shortly after the election ends.
+     */
     boolean mayDialAgain() {
         if (up || tries == CONNECT_TRIES_MAX) {
             return false;
@@ -66,7 +69,7 @@ final class LeaderLink {
         core.effects.closeLink(link, reason);
     }
 
-    /** The leader may be silent for so long, from now. */
+    /** Restarts the read timeout. */
     void expectWord(long millis) {
         deadlineMillis = core.nowMillis() + millis;
     }
@@ -79,7 +82,10 @@ final class LeaderLink {
         return Math.min(retryMillis, silenceEndMillis());
     }
 
-    /** While the log is cut or replaced the leader is held back. While a snapshot streams in, the driver watches the link. */
+    /**
+     * Returns the read deadline. There is none while the log is being truncated or replaced, because the leader's
+     * messages are held back. During a snapshot transfer the driver monitors the link.
+     */
     private long silenceEndMillis() {
         return core.log.isBusy() ? Long.MAX_VALUE : deadlineMillis;
     }

@@ -13,16 +13,16 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /**
- * Leads, or tries to.
- *
+ * The leader role, from the end of the election onward.
  * <pre>
- *   DISCOVERY        a quorum has introduced itself ► the epoch is chosen, made durable, and told to all
- *   SYNCHRONIZATION  a quorum has accepted it ► histories are made ours       ({@link Synchronisation})
- *   BROADCAST        a quorum, this server among it, has our history durably ► transactions flow ({@link Broadcast})
+ * DISCOVERY        a quorum has sent FOLLOWERINFO   ► the epoch is chosen, saved, and sent to the learners
+ * SYNCHRONIZATION  a quorum has accepted the epoch  ► the learners get our history ({@link Synchronisation})
+ * BROADCAST        our history is durable on a quorum that includes this server
+ *                                                   ► transactions are proposed ({@link Broadcast})
  * </pre>
  */
 final class Leading extends ActiveRole {
-    /** The greatest epoch a zxid can hold. */
+    /** The highest epoch that fits in a zxid. */
     private static final long EPOCH_MAX = Integer.MAX_VALUE;
 
     private final Learners learners;
@@ -30,15 +30,15 @@ final class Leading extends ActiveRole {
     private final Synchronisation synchronisation;
     private final SyncRounds syncs;
 
-    /** Voters that have introduced themselves; also if their link is gone again. */
+    /** Voters that have sent FOLLOWERINFO. They remain here after they disconnect. */
     private final SortedSet<Long> introduced = new TreeSet<>();
 
     private final Acceptance acceptance;
 
-    /** Voters that are ahead of this server, or have told that they follow another leader, or look again. */
+    /** Voters that are ahead of this server, follow another leader, or have started a new election. */
     private final SortedSet<Long> lost = new TreeSet<>();
 
-    /** The history this leader begins with. */
+    /** The last zxid of this leader's initial history. */
     private final long initialEnd;
 
     /** This server's current epoch when it was elected. It has the newest history of a quorum, so no later epoch has committed anything. */
@@ -125,7 +125,7 @@ final class Leading extends ActiveRole {
         learners.dropAll("this server does not lead any more");
     }
 
-    // ---- learners come, speak and go
+    // ---- learner connections and messages
 
     void learnerLinkUp(long link) {
         learners.add(link);
@@ -221,7 +221,7 @@ final class Leading extends ActiveRole {
             }
             chooseEpochIfEnough();
         } else if (voter && acceptedEpoch > epoch) {
-            // It can never join this epoch: only a later one brings all together.
+            // This voter can never join the chosen epoch, so elect a leader for a later one.
             core.lookAgain();
         } else {
             sendLeaderInfo(learner);
@@ -277,7 +277,7 @@ final class Leading extends ActiveRole {
         giveUpUnlessEnough(id -> !lost.contains(id) && !core.election.onlyObserves(id));
     }
 
-    // ---- synchronisation
+    // ---- synchronization
 
     private void synchroniseIfEnough() {
         if (phase != Phase.DISCOVERY || !epochIsPromised() || !acceptance.isEnough()) {
@@ -289,7 +289,7 @@ final class Leading extends ActiveRole {
         if (proposed > initialEnd
                 && Zxid.counter(proposed) != 0
                 && proposed != core.membership().version()) {
-            // It is not in the history that counts, and so was never decided.
+            // The reconfiguration is not in the leader's history, so it was never committed.
             core.forgetProposed();
         }
         if (core.settings.reconfigEnabled() && core.newestMembership().version() == 0) {
@@ -325,7 +325,7 @@ final class Leading extends ActiveRole {
     @Override
     void logIsLong(long link, long zxid) {
         Learner learner = learners.get(link);
-        // A learner that has heard of a commit in this epoch applies what it is sent, instead of keeping it.
+        // Once a learner has received a commit of this epoch, it applies transactions instead of buffering them.
         if (learner != null && learner.step() == Learner.Step.STREAMING && Zxid.epoch(zxid) != epoch) {
             synchronisation.tooLong(learner);
         }
@@ -375,7 +375,7 @@ final class Leading extends ActiveRole {
         core.standingChanged();
         broadcast.begin();
         core.commit(initialEnd);
-        // A configuration that came with the history counts from here.
+        // A membership that is part of the initial history takes effect now.
         core.adopt(core.newestMembership());
         core.effects.sessionFencingEnabled(previousEpoch);
         core.serve(epoch);
@@ -385,7 +385,7 @@ final class Leading extends ActiveRole {
             }
         }
         if (!core.isVoter(core.serverId())) {
-            // The history has ended with a reconfiguration that this server has no say after.
+            // The history ends with a reconfiguration after which this server is not a voter.
             core.lookAgain();
         }
     }
@@ -437,7 +437,7 @@ final class Leading extends ActiveRole {
         }
     }
 
-    /** Not if a commit has just ended the role: what waits then is dropped. */
+    /** Completes the syncs that are ready, unless a commit has just ended the role; pending syncs are then dropped. */
     private void releaseSyncs() {
         if (core.role() == this) {
             syncs.release();
@@ -494,12 +494,15 @@ final class Leading extends ActiveRole {
 
     // ---- votes
 
-    /** Without enough voters that are still with it a candidate need not wait for its time limit. */
+    /**
+     * Steps down for a server with data, or as soon as too few voters support this server for it to reach a quorum,
+     * without waiting for the timeout.
+     */
     @Override
     void voteReceived(long serverId, ElectionNotification vote) {
         if (core.makesWayFor(serverId, vote)) {
             core.lookAgain();
-            // It will not be told twice, and those without data would elect each other again.
+            // Pass the vote on. It will not be resent, and without it the empty servers would elect each other again.
             core.role().voteReceived(serverId, vote);
             return;
         }
@@ -517,7 +520,7 @@ final class Leading extends ActiveRole {
         giveUpUnlessEnough(id -> !lost.contains(id));
     }
 
-    /** Whether those that are here, and those that may come, are still a quorum. */
+    /** Starts a new election unless the connected voters and those that may still connect form a quorum. */
     private void giveUpUnlessEnough(LongPredicate mayCome) {
         if (!core.quorum().holds(id -> id == core.serverId() || learners.ofVoter(id) != null || mayCome.test(id))) {
             core.lookAgain();

@@ -3,33 +3,33 @@ package io.zookit.zab;
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
 
-/** A learner as its leader sees it: one link, from FOLLOWERINFO to its end. */
+/** The leader's state for one learner (follower or observer), for the lifetime of one connection. */
 final class Learner {
-    /** How far the conversation is. */
+    /** The progress of the handshake. */
     enum Step {
-        /** Dialed; has to introduce itself. */
+        /** Connected; FOLLOWERINFO or OBSERVERINFO is expected. */
         CONNECTED,
-        /** Waits for the epoch, or has to accept it. */
+        /** The learner is waiting for LEADERINFO, or its ACKEPOCH is expected. */
         DISCOVERY,
-        /** Has accepted the epoch; waits until a quorum has. */
+        /** The learner has accepted the epoch and is waiting for a quorum to do so. */
         ACCEPTED,
-        /** Is sent a snapshot, or a part of the log on disk. */
+        /** A snapshot or part of the on-disk log is being sent. */
         STREAMING,
-        /** Has been sent everything; has to say that it is durable. */
+        /** The whole history has been sent; the ACK of NEWLEADER is expected. */
         SENT,
-        /** Has the history; waits until a quorum has. */
+        /** The learner has the history and is waiting for a quorum to have it. */
         SYNCED,
-        /** Serves. */
+        /** UPTODATE has been sent. */
         SERVING
     }
 
-    /** About what a message costs on the way, beside its transaction. */
+    /** The approximate size of a message, excluding its transaction. */
     private static final int MESSAGE_BYTES = 32;
 
     private final ZabEffects effects;
     private final long link;
 
-    /** For each unanswered ping how many bytes had been sent before it. */
+    /** For each outstanding ping, the number of bytes that were sent before it. */
     private final ArrayDeque<Long> pings = new ArrayDeque<>();
 
     private Step step = Step.CONNECTED;
@@ -110,13 +110,13 @@ final class Learner {
         this.step = Step.ACCEPTED;
     }
 
-    /** Everything has been sent, the committed part of it up to a zxid. */
+    /** Records that the whole history has been sent, and the zxid up to which it is committed. */
     void sent(long committedZxid) {
         step = Step.SENT;
         historyEnd = committedZxid;
     }
 
-    /** It has said that what was sent is durable. */
+    /** Records that the learner has acknowledged the history as durable. */
     void synced(long nowMillis) {
         step = Step.SYNCED;
         ackedZxid = Math.max(ackedZxid, historyEnd);
@@ -124,7 +124,7 @@ final class Learner {
         confirmedBytes = sentBytes;
     }
 
-    /** The log on disk is being sent, up to a zxid. */
+    /** Records that the on-disk log is being sent up to a zxid. */
     void stream(long throughZxid) {
         step = Step.STREAMING;
         streamedThrough = throughZxid;
@@ -134,17 +134,20 @@ final class Learner {
         return streamedThrough;
     }
 
-    /** Whether it gets what is proposed from here on. */
+    /** Returns whether the learner receives new proposals and commits. */
     boolean isLive() {
         return step == Step.SENT || isSynced();
     }
 
-    /** Whether it has said that the whole history is durable. */
+    /** Returns whether the learner has acknowledged the whole history as durable. */
     boolean isSynced() {
         return step == Step.SYNCED || step == Step.SERVING;
     }
 
-    /** Until when it has to say something: never while it is sent its history, or has it and waits for the others. */
+    /**
+     * Returns the read deadline. There is none while the history is being streamed, or while the synchronized learner
+     * waits for the others.
+     */
     long deadlineMillis() {
         return step == Step.STREAMING || step == Step.SYNCED ? Long.MAX_VALUE : deadlineMillis;
     }
@@ -165,7 +168,7 @@ final class Learner {
         send(message);
     }
 
-    /** What was sent and not confirmed by anything the learner said. */
+    /** Returns the number of bytes sent whose receipt the learner has not confirmed. */
     long unconfirmedBytes() {
         return sentBytes - confirmedBytes;
     }
@@ -183,7 +186,7 @@ final class Learner {
         }
     }
 
-    /** A proposal goes out; when it is the only one open, its time begins. */
+    /** Restarts the acknowledgement timeout if the new proposal is the only outstanding one. */
     void proposed(long previousZxid, long nowMillis) {
         if (ackedZxid >= previousZxid) {
             progressMillis = nowMillis;
@@ -194,7 +197,7 @@ final class Learner {
         return progressMillis;
     }
 
-    // ---- pings; only those of a serving learner are answered
+    // ---- pings; only a serving learner responds to them
 
     void ping(long zxid) {
         if (step == Step.SERVING) {
@@ -208,7 +211,7 @@ final class Learner {
         return !pings.isEmpty();
     }
 
-    /** An answer came; whether a ping was open. */
+    /** Records a ping response. Returns false if no ping was outstanding. */
     boolean answered() {
         Long sent = pings.poll();
         if (sent == null) {
@@ -219,7 +222,7 @@ final class Learner {
         return true;
     }
 
-    /** The next ping belongs to a round. */
+    /** Makes the next ping part of the current round of {@code SyncRounds}. */
     void joinRound() {
         roundPing = pingsSent + 1;
     }

@@ -1,13 +1,13 @@
 package io.zookit.zab;
 
 /**
- * How many servers a leader has, and how far they are. A server that does not lead has none.
+ * The numbers of a leader's learners, by state. All are 0 on a server that is not leading.
  *
- * @param learners links of learners, however far they are
- * @param syncedVoters followers with a vote that have the history
- * @param syncedNonVoters followers without a vote that have it
- * @param syncedObservers observers that have it
- * @param pendingSyncs syncs that are not answered yet
+ * @param learners learner connections in any state
+ * @param syncedVoters synchronized voting followers
+ * @param syncedNonVoters synchronized non-voting followers
+ * @param syncedObservers synchronized observers
+ * @param pendingSyncs sync requests that are waiting for a response
  */
 public record LearnerCounts(
         int learners, int syncedVoters, int syncedNonVoters, int syncedObservers, int pendingSyncs) {

@@ -8,13 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a learner's clients need of the leader: which sessions are alive, and syncs. */
+/** Reports session activity from a learner to the leader, and completes the learner's sync requests. */
 final class LearnerService {
     private final Core core;
     private final LeaderLink leader;
     private final Map<Long, Integer> touched = new LinkedHashMap<>();
 
-    /** For each sync that is done at the leader: what must be committed here before it is done here. */
+    /**
+     * For each sync that the leader has completed, the zxid that must be committed locally before it completes here.
+     */
     private final ArrayDeque<Long> syncs = new ArrayDeque<>();
 
     LearnerService(Core core, LeaderLink leader) {
@@ -26,7 +28,7 @@ final class LearnerService {
         touched.put(sessionId, timeoutMillis);
     }
 
-    /** The answer names every session that showed itself since the last one. */
+    /** Responds to a ping with all sessions that were active since the previous response. */
     void answerPing(long zxid) {
         List<TouchedSession> sessions = new ArrayList<>(touched.size());
         touched.forEach((id, timeoutMillis) -> sessions.add(new TouchedSession(id, timeoutMillis)));
@@ -34,7 +36,10 @@ final class LearnerService {
         leader.send(new QuorumMessage.Pong(zxid, sessions));
     }
 
-    /** The leader has answered the oldest sync; everything it had committed before may still have to reach the own disk. */
+    /**
+     * Handles the leader's response to the oldest sync. The sync completes once the transactions that the leader
+     * committed before it are also locally durable.
+     */
     void syncAnswered(long committedByLeader) {
         syncs.add(committedByLeader);
         releaseSyncs();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The learners of a leader, by link. */
+/** The learners of a leader, by link id. */
 final class Learners {
     private final Core core;
     private final Map<Long, Learner> byLink = new LinkedHashMap<>();
@@ -31,12 +31,12 @@ final class Learners {
         core.standingChanged();
     }
 
-    /** All of them; not to be walked while one is dropped. */
+    /** Returns a live view of all learners. Do not drop a learner while iterating over it. */
     Collection<Learner> all() {
         return byLink.values();
     }
 
-    /** All of them as they are now; may be walked while some are dropped. */
+    /** Returns a copy of all learners, which may be iterated over while learners are dropped. */
     List<Learner> copy() {
         return List.copyOf(byLink.values());
     }
@@ -45,7 +45,7 @@ final class Learners {
         return byLink.size();
     }
 
-    /** The one of a server that may vote, {@code null} when it has no link. */
+    /** Returns the follower with this server id, or {@code null} if it is not connected as a follower. */
     @Nullable
     Learner ofVoter(long serverId) {
         for (Learner learner : byLink.values()) {
@@ -56,7 +56,7 @@ final class Learners {
         return null;
     }
 
-    /** Whether a server has said that it has the leader's history durably; the leader itself has. */
+    /** Returns whether a server has acknowledged the leader's history as durable. Always true for the leader itself. */
     boolean hasHistory(long serverId) {
         if (serverId == core.serverId()) {
             return true;
@@ -66,8 +66,8 @@ final class Learners {
     }
 
     /**
-     * Adds those that have the history and acknowledge, members or not. A server that a reconfiguration has just made an observer is left
-     * out: it is about to leave this link, and will not hear of a proposal.
+     * Adds the ids of the synchronized followers, whether or not they are members. A server that a reconfiguration has
+     * just made an observer is omitted, because it is about to disconnect and will receive no more proposals.
      */
     void addSynced(Set<Long> servers) {
         for (Learner learner : byLink.values()) {
@@ -89,7 +89,9 @@ final class Learners {
         core.standingChanged();
     }
 
-    /** A server that dials again has given up its older link, whether that is known here or not. */
+    /**
+     * Drops the earlier links of a server that has reconnected. It has abandoned them, even if they still appear open.
+     */
     void dropOlderOf(long serverId) {
         for (Learner other : copy()) {
             if (other.serverId() == serverId) {
@@ -114,7 +116,10 @@ final class Learners {
         return next;
     }
 
-    /** Cuts off each learner that has too much on the way; one that has a quarter of it is asked for a sign first. */
+    /**
+     * Drops each learner whose unconfirmed bytes exceed the limit. At a quarter of the limit the learner is pinged, so
+     * that its response confirms them.
+     */
     void dropSlow(long lastProposed) {
         long most = core.settings.linkBytesMax();
         boolean slow = false;
@@ -135,7 +140,9 @@ final class Learners {
         }
     }
 
-    /** Pings all learners that have the history; one that has acknowledged nothing for too long is dropped instead. */
+    /**
+     * Pings all synchronized learners, and drops followers that have not acknowledged an outstanding proposal in time.
+     */
     void ping(long lastProposed) {
         long slowest = core.nowMillis() - core.settings.syncMillis();
         for (Learner learner : copy()) {

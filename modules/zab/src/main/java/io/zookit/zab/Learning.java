@@ -9,29 +9,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What followers and observers have in common: finding the leader, taking over its history, and hearing what counts.
- *
+ * The learner role that followers and observers share: connects to the leader, synchronizes with its history, and
+ * receives commits.
  * <pre>
- *   step         it ends when                                       and this server sends
- *   CONNECTING   the link is there                                  FOLLOWERINFO or OBSERVERINFO
- *   DISCOVERY    LEADERINFO names the epoch
- *   CHOSEN       the promise of the epoch is durable                ACKEPOCH
- *   HISTORY      DIFF, TRUNC or SNAP, the rest, and NEWLEADER came
- *   COMPLETE     the history is durable, then the epoch             ACK
- *   READY        UPTODATE came                                      ACK
- *   SERVING      the leader is lost
+ * step         ends when                                          this server then sends
+ * CONNECTING   the link is up                                     FOLLOWERINFO or OBSERVERINFO
+ * DISCOVERY    LEADERINFO arrives with the epoch
+ * CHOSEN       the accepted epoch is durable                      ACKEPOCH
+ * HISTORY      DIFF, TRUNC or SNAP, the transactions and
+ *              NEWLEADER have arrived
+ * COMPLETE     the history, then the current epoch, is durable    ACK
+ * READY        UPTODATE arrives                                   ACK
+ * SERVING      the leader is lost
  * </pre>
- *
- * Durable before it is said: the promise of the epoch, and the {@link SyncMark} of one that has begun with nothing, before ACKEPOCH;
- * the whole history, then the epoch, before ACK.
+ * The accepted epoch, and the {@link SyncMark} of a server that started empty, are durable before ACKEPOCH is sent. The
+ * whole history and then the current epoch are durable before the ACK of NEWLEADER is sent.
  */
 abstract class Learning extends ActiveRole {
-    /** The most messages that may wait while the log is cut; a driver bounds their bytes ({@link ZabNode#keepsReceived}). */
+    /**
+     * The maximum number of messages buffered while the log is being truncated. The driver limits their total size
+     * ({@link ZabNode#keepsReceived}).
+     */
     private static final int WAITING_MAX = 1 << 20;
 
     private static final String ANOTHER_ROLE = "the reconfiguration gives this server another role";
 
-    /** How far the conversation with the leader is. */
+    /** The progress of the handshake with the leader. */
     enum Step {
         CONNECTING,
         DISCOVERY,
@@ -48,7 +51,7 @@ abstract class Learning extends ActiveRole {
     private final TakenHistory history;
     private final HeardMembers members;
 
-    /** What came while the log was being cut. */
+    /** Messages that arrived while the log was being truncated or replaced. */
     private final ArrayDeque<QuorumMessage> waiting = new ArrayDeque<>();
 
     private Step step = Step.CONNECTING;
@@ -56,8 +59,8 @@ abstract class Learning extends ActiveRole {
     private boolean promisedBefore;
 
     /**
-     * The leader has committed a transaction of its own epoch, which takes a quorum. From there what it commits can be applied before
-     * UPTODATE, instead of being kept in memory until the whole history has come.
+     * Whether the leader has committed a transaction of its own epoch, which proves that it has a quorum. From then on
+     * its commits can be applied before UPTODATE, instead of being held in memory until the whole history has arrived.
      */
     private boolean established;
 
@@ -70,8 +73,9 @@ abstract class Learning extends ActiveRole {
     private @Nullable Departure departure;
 
     /**
-     * A reconfiguration ends this role, as soon as it is done here and no sooner: the client that has asked for it through this server is
-     * answered before the server stops serving.
+     * A pending exit from this role, caused by a reconfiguration. It is delayed until the reconfiguration is committed
+     * locally, so that a client that requested it through this server gets its response before the server stops
+     * serving.
      */
     private record Departure(long zxid, String reason, long nextLeader) {}
 
@@ -102,7 +106,7 @@ abstract class Learning extends ActiveRole {
         return step;
     }
 
-    /** What the leader had committed when it sent NEWLEADER. It waits for an acknowledgement of each later transaction. */
+    /** Returns the leader's last committed zxid at NEWLEADER. The leader expects an ACK for each later transaction. */
     final long committedAtNewLeader() {
         return committedAtNewLeader;
     }
@@ -111,10 +115,10 @@ abstract class Learning extends ActiveRole {
         link.send(message);
     }
 
-    /** How this learner introduces itself. */
+    /** Creates the first message to the leader: FOLLOWERINFO or OBSERVERINFO. */
     abstract QuorumMessage introduction(long acceptedEpoch, LearnerInfo info);
 
-    /** A transaction of the leader was appended, or is the last one once more. */
+    /** Called after a transaction from the leader was appended, or the last one was received again. */
     abstract void appended(long zxid);
 
     // ---- time and links
@@ -140,7 +144,7 @@ abstract class Learning extends ActiveRole {
         } else if (link.isOverdue()) {
             refuse("the leader was silent for too long");
         } else if (step == Step.SERVING && core.storageHangs()) {
-            // It would go on answering its clients from a state that gets older and older.
+            // Otherwise this server would keep serving reads from an increasingly stale state.
             refuse("this server's storage does not answer");
         }
     }
@@ -174,7 +178,7 @@ abstract class Learning extends ActiveRole {
         }
     }
 
-    /** The leader has done what no leader does, or asks for what cannot be done. */
+    /** Disconnects from the leader and starts a new election, for example after a protocol violation. */
     final void refuse(String reason) {
         leaveReason = reason;
         core.lookAgain();
@@ -261,7 +265,8 @@ abstract class Learning extends ActiveRole {
             step = Step.CHOSEN;
             epoch = info.epoch();
             promisedBefore = epoch == core.epochs.accepted();
-            // Before the promise: with it alone, servers without data could lead a later epoch than that of the data.
+            // Save the mark before the accepted epoch. With only the epoch saved, servers without data could lead an
+            // epoch later than that of the data.
             core.noteWhatIsMissing(leader);
             if (!promisedBefore) {
                 core.epochs.accept(epoch);
@@ -271,9 +276,10 @@ abstract class Learning extends ActiveRole {
     }
 
     /**
-     * Accepts the epoch once the promise is durable. With -1 as its current epoch a server does not count among those whose promises and
-     * histories the leader relies on. It says so if it has promised this epoch before, if it has lost what it knew, and if it hides its
-     * history to get a snapshot: that has to come from a leader with a quorum of others, which can take one that is new enough.
+     * Sends ACKEPOCH once the accepted epoch is durable. A current epoch of -1 excludes this server from the quorum
+     * whose promises and histories the leader relies on. It is sent in three cases: this server had already accepted
+     * this epoch, it has lost its data, or it is hiding its history to get a snapshot. Such a snapshot must come from a
+     * leader that has a quorum of other servers and can therefore take one that is recent enough.
      */
     private void acceptIfDurable() {
         if (step == Step.CHOSEN && core.syncMark.isDurable() && core.epochs.durableAccepted() >= epoch) {
@@ -281,13 +287,13 @@ abstract class Learning extends ActiveRole {
             long last = history.ownEnd();
             boolean hides = last != core.log.lastZxid();
             boolean counts = !promisedBefore && core.isWitnessFor(leader) && !hides;
-            // What it has was given to it by halves, if anything was: it is in no epoch.
+            // An incomplete server has at most a partially transferred history, so it reports epoch 0.
             int current = core.isIncomplete() ? 0 : (int) core.epochs.current();
             send(new QuorumMessage.AckEpoch(last, counts ? current : -1));
         }
     }
 
-    // ---- synchronisation
+    // ---- synchronization
 
     /** Starts a synchronization that replaces everything after a zxid. Committed transactions are given up only if none of them is a write. */
     private void replace(String message, long zxid, Supplier<@Nullable String> beginning) {
@@ -306,7 +312,7 @@ abstract class Learning extends ActiveRole {
         }
     }
 
-    /** Leaves the leader if there is a reason to; returns whether this server stays with it. */
+    /** Leaves the leader if a reason is given. Returns whether this server stays connected. */
     private boolean accept(@Nullable String reason) {
         if (reason != null) {
             refuse(reason);
@@ -325,7 +331,7 @@ abstract class Learning extends ActiveRole {
         }
     }
 
-    /** Takes a transaction of the leader; returns whether this server stays with it. */
+    /** Appends a transaction from the leader. Returns whether this server stays connected. */
     private boolean take(long zxid, byte[] txn) {
         boolean again = zxid == core.log.lastZxid();
         if (!accept(history.append(zxid, txn))) {
@@ -346,7 +352,7 @@ abstract class Learning extends ActiveRole {
         }
     }
 
-    /** Before UPTODATE nothing counts that comes from a leader which may not be one. */
+    /** Applies the leader's commits. Before UPTODATE they are applied only if the leader is known to have a quorum. */
     private void commitHeard() {
         if (step == Step.SERVING) {
             core.commit(history.committedZxid());
@@ -378,8 +384,9 @@ abstract class Learning extends ActiveRole {
     }
 
     /**
-     * History first, then the epoch, then the answer: an epoch that was entered stands for its whole beginning. And one that answers has no
-     * part of a history any more, but all of it ({@link SyncMark}).
+     * Makes the history durable, then the current epoch, and only then acknowledges NEWLEADER. The order matters,
+     * because a saved current epoch implies that the server has the epoch's whole initial history. The {@link SyncMark}
+     * of a partial history is also cleared before the acknowledgement.
      */
     private void enterEpochIfDurable() {
         if (step != Step.COMPLETE || core.log.durableZxid() < historyEnd) {
@@ -461,7 +468,7 @@ abstract class Learning extends ActiveRole {
         }
     }
 
-    /** Goes by another membership. Whether this server is in it what it was: only then it can stay as it is. */
+    /** Activates a membership. Leaves the leader and returns false if it changes whether this server is an observer. */
     private boolean adopt(Membership next) {
         boolean stays = !givesAnotherRole(next);
         core.adopt(next);

@@ -5,11 +5,11 @@ import io.zookit.model.Zxid;
 import java.nio.ByteBuffer;
 
 /**
- * This server's history and how much of it is durable. Cutting it and replacing it take the storage a while; nothing is appended
- * meanwhile, and what the storage says about earlier appends is not taken for news.
+ * Tracks this server's history and how much of it is durable. Truncation and replacement are asynchronous. While one is
+ * in progress nothing is appended, and completions of earlier appends are not reported as progress.
  */
 final class LocalLog {
-    /** What the storage is at, beside appending. */
+    /** The storage operation in progress, other than appends. */
     enum Work {
         NONE,
         TRUNCATING,
@@ -20,13 +20,13 @@ final class LocalLog {
     private final ZabEffects effects;
     private final RecentLog recent;
 
-    /** The history up to some transaction of the newest epoch; {@link #lastZxid} says how much longer it is by now. */
+    /** The history up to some transaction of the newest epoch. {@link #lastZxid} extends it to its current end. */
     private History base;
 
     private long lastZxid;
     private long durableZxid;
 
-    /** {@link HistoryOrigin} of the whole history. */
+    /** The {@link HistoryOrigin} of the history. */
     private long origin;
 
     private long firstWriteZxid;
@@ -46,12 +46,12 @@ final class LocalLog {
         return recent;
     }
 
-    /** The newest transaction that was appended. */
+    /** Returns the last appended zxid. */
     long lastZxid() {
         return lastZxid;
     }
 
-    /** The newest one that is durable. */
+    /** Returns the last durable zxid. */
     long durableZxid() {
         return durableZxid;
     }
@@ -76,7 +76,9 @@ final class LocalLog {
         return origin;
     }
 
-    /** Another member that holds the same history has told its origin, or nothing of this history is kept. */
+    /**
+     * Sets the origin to the one reported by a member with the same history, or resets it when the history is replaced.
+     */
     void origin(long origin) {
         this.origin = origin;
     }
@@ -106,10 +108,10 @@ final class LocalLog {
         effects.append(zxid, record);
     }
 
-    /** The storage reports; whether anything is durable now that was not. */
+    /** Records that the log is durable up to a zxid. Returns whether the role must be notified of progress. */
     boolean appended(long zxid) {
         if (work == Work.INSTALLING) {
-            // No news now, but the snapshot may be abandoned, and the storage does not say it again.
+            // Record it anyway: the snapshot may be abandoned, and the storage will not report this append again.
             durableZxid = Math.max(durableZxid, zxid);
             return false;
         }
@@ -175,7 +177,7 @@ final class LocalLog {
         work = Work.NONE;
     }
 
-    /** The log on disk has forgotten what stands before and at a zxid. */
+    /** Records that the on-disk log has been purged up to and including a zxid. */
     void purged(long afterZxid) {
         if (!isBusy() && afterZxid > base.afterZxid() && afterZxid <= lastZxid) {
             base = history().after(afterZxid);

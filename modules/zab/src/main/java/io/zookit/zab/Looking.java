@@ -10,32 +10,36 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a leader: fast leader election. Votes are hints that may come late, twice and in any order; nothing durable is promised
- * here. What makes a leader safe is discovery, so an election may be decided as early as it likes.
+ * The role of a server that is looking for a leader, using fast leader election. Votes are only hints: they may be
+ * delayed, duplicated or reordered, and they make no durable promise. Safety comes from the discovery phase, so an
+ * election may finish arbitrarily early.
  */
 final class Looking extends ActiveRole {
-    /** The newest votes of those who look, and of the settled ones of this round; by sender. */
+    /** The latest vote of each server in this round, whether it is looking or already has a leader. */
     private final Map<Long, ElectionNotification> ofRound = new TreeMap<>();
 
-    /** What settled servers of any round said; by sender. */
+    /** The latest notification, from any round, of each server that is following or leading. */
     private final Map<Long, ElectionNotification> settled = new TreeMap<>();
 
-    /** What was heard before this server could vote itself; by sender. */
+    /** The latest notification of each server that was received before this server could vote. */
     private final Map<Long, ElectionNotification> early = new TreeMap<>();
 
-    /** Voters that have no candidate in this round, and are none. */
+    /** Voters that neither support a candidate nor are one in this round. */
     private final SortedSet<Long> abstaining = new TreeSet<>();
 
-    /** Those of them that have no data, or not all of it. */
+    /** The abstaining voters that lack all or part of the data. */
     private final SortedSet<Long> withoutData = new TreeSet<>();
 
-    /** Until the next pause ends, only voters of the committed membership count as candidates. See {@link #isKnown}. */
+    /**
+     * Whether voters of the active membership are preferred as candidates until the next notification timeout. See
+     * {@link #isKnown}.
+     */
     private boolean knownOnly;
 
     private Vote initial = new Vote(Membership.NO_SERVER, 0, 0);
     private boolean voting;
 
-    /** Whether the storage hung when this server last voted. */
+    /** Whether the storage was stalled when this server last voted. */
     private boolean hung;
 
     private long beginMillis;
@@ -93,7 +97,7 @@ final class Looking extends ActiveRole {
         }
     }
 
-    /** However seldom votes are repeated by now: a network that works again is to be found out soon. */
+    /** Checks the links at a fixed interval, independent of the vote backoff, to detect a recovered network quickly. */
     private void connectVoters() {
         linksMillis = core.nowMillis() + ElectionReach.QUIET_MILLIS;
         core.election.connectVoters();
@@ -112,7 +116,9 @@ final class Looking extends ActiveRole {
         beginIfReady();
     }
 
-    /** A server whose log is being cut or replaced does not know what to vote for. */
+    /**
+     * Starts voting after the retry delay, but not while the log is being truncated or replaced and its end is unknown.
+     */
     private void beginIfReady() {
         if (!voting && !core.log.isBusy() && core.nowMillis() >= beginMillis) {
             begin();
@@ -144,12 +150,18 @@ final class Looking extends ActiveRole {
         }
     }
 
-    /** A server whose storage hangs has the newest history, perhaps, and could not lead: it counts as one that is down until that moves. */
+    /**
+     * Returns whether this server casts no vote. A server with stalled storage may have the newest history but could
+     * not lead, so it is treated as down until the storage recovers.
+     */
     private boolean abstains() {
         return core.abstains() || hung;
     }
 
-    /** A voter votes for itself, an observer for none; a server that no member knows yet shows its history all the same. */
+    /**
+     * Returns the initial vote. A voter votes for itself and an observer for no server. A server that is not yet a
+     * member has no candidate but still reports its history.
+     */
     private Vote ownVote() {
         long id = core.serverId();
         if (core.isIncomplete()) {
@@ -164,7 +176,7 @@ final class Looking extends ActiveRole {
         return new Vote(core.isVoter(id) ? id : Membership.NO_SERVER, core.log.lastZxid(), core.epochs.current());
     }
 
-    /** Votes, and tells all members. */
+    /** Sets this server's vote and sends it to all voters. */
     private void propose(Vote vote) {
         core.election.vote(vote);
         decideMillis = Long.MAX_VALUE;
@@ -219,8 +231,8 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * A server has no candidate, and may need one of ours: a voter of the next members that has not heard of them yet. It listens to
-     * no server that is in an earlier round than it is.
+     * Joins the later round of a server that has no candidate and may need one from this server. An example is a voter
+     * of the proposed membership that has not received that membership yet. It ignores votes from earlier rounds.
      */
     private void joinRound(ElectionNotification received) {
         if (received.state() == PeerState.LOOKING && received.round() > core.election.round()) {
@@ -230,10 +242,10 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * A voter has no candidate any more, and is none itself.
+     * Records that a voter neither supports a candidate nor is one.
      *
-     * @param hasLostData whether that is since it has heard of data that it has lost. Otherwise its storage hangs, and its history may be the
-     *     newest
+     * @param hasLostData true if it abstains because it has lost data; false if its storage is stalled, in which case
+     *     its history may be the newest
      */
     private void abstains(long serverId, boolean hasLostData) {
         ofRound.remove(serverId);
@@ -259,9 +271,10 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * So many have lost their data that the others are no quorum. Waiting does not bring it back: once every voter has been heard, the best
-     * history among them is the best there is anywhere, and this server helps to elect the one that has it. As long as a single voter is
-     * missing, that one may have a better history, and this server goes on to abstain.
+     * Votes despite data loss when so many servers have lost their data that the others are no quorum. Waiting would
+     * not restore the data: once every voter has responded, the best history among them is the best that exists, and
+     * this server helps to elect its owner. While even one voter is missing, that voter may have a better history, and
+     * this server continues to abstain.
      *
      * @return whether this server has voted
      */
@@ -271,7 +284,7 @@ final class Looking extends ActiveRole {
         if (!core.mayHelp() || hung || hasVoted || !isEveryVoterHeard()) {
             return false;
         }
-        // In an ensemble that has written nothing yet an epoch is all there is to yield to, and to help.
+        // If the ensemble has no transactions yet, the epoch is the only criterion for yielding and helping.
         boolean isDataHeard = ofRound.values().stream().anyMatch(received -> received.zxid() > 0);
         Vote best = null;
         for (ElectionNotification received : ofRound.values()) {
@@ -325,9 +338,10 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Voters of both memberships may lead, since quorums of both may need either of them. While only those count that all know, they win
-     * also with an older history: if it is too old, discovery says so. A candidate that lacks what is committed never wins: a later epoch
-     * that did not begin with it is one of servers that have lost their data.
+     * Returns whether a vote is better than another. Voters of both memberships may lead, because the joint quorum may
+     * need any of them. While {@code knownOnly} is set, a voter of the active membership wins even with an older
+     * history; discovery rejects it if the history is too old. A candidate that lacks committed transactions never
+     * wins, because a later epoch that did not start with them was formed by servers that had lost their data.
      */
     private boolean beats(Vote vote, Vote other) {
         if (!core.mayLeadWith(vote.zxid())) {
@@ -339,15 +353,19 @@ final class Looking extends ActiveRole {
         return vote.beats(other, core.membership(), core.newestMembership());
     }
 
-    /** Whether a candidate is known to all: servers that have not heard of a reconfiguration under way vote for no other. */
+    /**
+     * Returns whether a candidate is a voter of the active membership. Servers that have not received a pending
+     * reconfiguration vote for no other candidate.
+     */
     private boolean isKnown(Vote vote) {
         return core.membership().weight(vote.leader()) > 0;
     }
 
     /**
-     * Tells all members once more, after a pause without a decision. A candidate that only the next members know wins if quorums of both
-     * have heard of it. Where too many vote otherwise it cannot win, though it has the newest history: then all who have heard go by
-     * those that all members know, for a pause, and after it by all again.
+     * Resends the vote after a timeout without a decision. A candidate that is only in the proposed membership wins if
+     * quorums of both memberships know of it. If too many servers vote differently, it cannot win even with the newest
+     * history. The servers that know of it then prefer voters of the active membership for one timeout, and afterwards
+     * consider all candidates again.
      */
     private void reconsider() {
         Vote vote = core.election.vote();
@@ -360,7 +378,7 @@ final class Looking extends ActiveRole {
         }
     }
 
-    /** The best of what was heard in this round. */
+    /** Returns the best of the given vote, the initial vote and the votes received in this round. */
     private Vote best(Vote vote) {
         Vote best = beats(initial, vote) ? initial : vote;
         for (ElectionNotification received : ofRound.values()) {
@@ -373,13 +391,15 @@ final class Looking extends ActiveRole {
         return best;
     }
 
-    /** Whether so many are known to vote otherwise that the others are not enough. */
+    /** Returns whether so many servers are known to vote differently that the rest are no quorum. */
     private boolean isOpposed(Vote vote) {
         return !core.quorum()
                 .holds(id -> (agrees(id, vote) || !ofRound.containsKey(id)) && !core.election.onlyObserves(id));
     }
 
-    /** Whether the votes are enough: at once when all voters in reach agree, otherwise after a silence. */
+    /**
+     * Ends the election if a quorum agrees: immediately if all connected voters agree, otherwise after a quiet period.
+     */
     private void considerVotes() {
         Vote vote = core.election.vote();
         LongPredicate agrees = id -> agrees(id, vote);
@@ -420,8 +440,9 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * A server has found a leader: in this round, or in one that this server was not part of. A reconfiguration that is in the log here,
-     * and not known to be decided, is no reason to stay away: those who lead without it have a quorum of the members before it.
+     * Handles a notification from a server that is following or leading, in this round or another. An undecided
+     * reconfiguration in the local log does not prevent joining: a leader without it has a quorum of the preceding
+     * membership.
      */
     private void settledVote(long serverId, ElectionNotification received) {
         Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
@@ -438,7 +459,10 @@ final class Looking extends ActiveRole {
         }
     }
 
-    /** Whether a voter stands with what a settled server of this round said. This server's own vote counts as well. */
+    /**
+     * Returns whether a voter supports the leader that a following or leading server reported in this round. This
+     * server's own vote counts too.
+     */
     private boolean inRound(long serverId, Vote vote, ElectionNotification received) {
         if (serverId == core.serverId()) {
             return core.election.vote().equals(vote);
@@ -459,10 +483,13 @@ final class Looking extends ActiveRole {
         return oneIsOld != otherIsOld || one.peerEpoch() == other.peerEpoch();
     }
 
-    /** No server is followed that does not say itself that it leads. */
+    /**
+     * Returns whether the reported leader can be accepted. Another server is followed only if it reports LEADING
+     * itself.
+     */
     private boolean leads(Map<Long, ElectionNotification> votes, ElectionNotification received) {
         if (received.leader() == core.serverId()) {
-            // They may have settled on this server before it lost its data.
+            // The others may have elected this server before it lost its data.
             return received.round() == core.election.round() && received.zxid() <= core.log.lastZxid();
         }
         ElectionNotification ofLeader = votes.get(received.leader());

@@ -3,15 +3,15 @@ package io.zookit.zab;
 import java.util.List;
 
 /**
- * One server of an ensemble (the value of a {@code server.N} line).
+ * A server of an ensemble, as defined by a {@code server.N} line.
  *
- * @param id its id
- * @param addresses where its quorum and election ports are, the preferred one first; at least one
- * @param voter whether it is a participant; an observer otherwise
- * @param client where its clients connect, {@code host:port}; empty when the line does not say
+ * @param id the server id
+ * @param addresses its quorum and election addresses, the preferred one first; at least one
+ * @param voter true for a participant, false for an observer
+ * @param client the client address as {@code host:port}, or empty if the line has none
  */
 public record Member(long id, List<Address> addresses, boolean voter, String client) {
-    /** Checks and keeps the addresses. */
+    /** Copies the addresses and validates that there is at least one. */
     public Member {
         addresses = List.copyOf(addresses);
         if (addresses.isEmpty()) {
@@ -20,11 +20,11 @@ public record Member(long id, List<Address> addresses, boolean voter, String cli
     }
 
     /**
-     * Where a member can be reached by the others.
+     * An address at which other members can reach a member.
      *
-     * @param host name or address, IPv6 without brackets
-     * @param quorumPort where it listens while it leads
-     * @param electionPort where it listens always
+     * @param host a host name or IP address; IPv6 without brackets
+     * @param quorumPort the port on which the member accepts learners while it leads
+     * @param electionPort the port on which the member accepts election connections in every role
      */
     public record Address(String host, int quorumPort, int electionPort) {}
 }

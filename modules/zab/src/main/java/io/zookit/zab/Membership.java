@@ -11,28 +11,29 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who belongs to an ensemble, and who has a say in it. Immutable.
+ * The members of an ensemble and their voting rights. Immutable.
  *
- * @param version 0 for a configuration file, the zxid of the last reconfiguration otherwise
- * @param members by id
- * @param groups the ids of each group's voters, empty when the majority decides
- * @param weights what a voter's vote counts in its group, 1 where nothing is said
+ * @param version the zxid of the last reconfiguration, or 0 for a static configuration file
+ * @param members the members by server id
+ * @param groups the voter ids of each group; empty for majority quorums
+ * @param weights the weight of each voter within its group; the default is 1
  */
 public record Membership(
         long version,
         SortedMap<Long, Member> members,
         SortedMap<Long, List<Long>> groups,
         SortedMap<Long, Long> weights) {
-    /** In the place of a server's id: none. */
+    /** The server id that means "no server". */
     public static final long NO_SERVER = Long.MIN_VALUE;
 
-    /** The name of the value that holds the members of an ensemble beside its history, in a server's storage. */
+    /** The key under which a server's storage keeps the membership. */
     public static final String STORED_AS = "membership";
 
     /**
-     * Checks that there is a voter, and that groups, if there are any, hold each voter once and no other server.
+     * Validates that there is at least one voter, that the groups, if any, contain exactly the voters, each once, and
+     * that no weight is negative.
      *
-     * @throws MembershipFormatException when that is not so
+     * @throws MembershipFormatException if validation fails
      */
     public Membership {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -67,50 +68,54 @@ public record Membership(
     }
 
     /**
-     * Reads the standard text, as it stands in {@code /zookeeper/config}, in dynamic configuration files and in votes: lines of
-     * {@code server.N}, {@code group.N}, {@code weight.N} and {@code version}; a role that is left out is that of a participant.
+     * Parses the standard text format of {@code /zookeeper/config}, dynamic configuration files and votes. It consists
+     * of {@code server.N}, {@code group.N}, {@code weight.N} and {@code version} lines. A server without a role is a
+     * participant.
      *
-     * @throws MembershipFormatException when it is none
+     * @throws MembershipFormatException if the text is not a valid membership
      */
     public static Membership parse(String text) {
         return MembershipText.parse(text);
     }
 
     /**
-     * The same from bytes in UTF-8, as they stand in the znode, in votes and in NEWLEADER.
+     * Parses the standard text format from UTF-8 bytes, as found in the znode, in votes and in NEWLEADER.
      *
-     * @throws MembershipFormatException when it is none
+     * @throws MembershipFormatException if the text is not a valid membership
      */
     public static Membership parse(byte[] text) {
         return parse(new String(text, StandardCharsets.UTF_8));
     }
 
-    /** Whether a transaction, whole in an array, brings a membership. */
+    /** Returns whether a serialized transaction is a reconfiguration. */
     public static boolean isBroughtBy(byte[] record) {
         return Reconfiguration.is(record);
     }
 
     /**
-     * The membership that a transaction brings, with its zxid as version.
+     * Returns the membership in a reconfiguration transaction, with the zxid as its version.
      *
-     * @param record the transaction's bytes, from position to limit; not moved
-     * @return {@code null} when it is no reconfiguration
+     * @param record the serialized transaction, from position to limit; the position is not changed
+     * @return {@code null} if the transaction is not a valid reconfiguration
      */
     public static @Nullable Membership broughtBy(long zxid, ByteBuffer record) {
         return Reconfiguration.in(zxid, record);
     }
 
-    /** The standard text: {@code server.N} lines by id, then groups and weights, then {@code version} in hexadecimal. */
+    /**
+     * Returns the standard text format: {@code server.N} lines ordered by id, then groups and weights, then
+     * {@code version} in hexadecimal.
+     */
     public String text() {
         return MembershipText.of(this);
     }
 
-    /** The member with that id, {@code null} when there is none. */
+    /** Returns the member with this id, or {@code null}. */
     public @Nullable Member member(long id) {
         return members.get(id);
     }
 
-    /** The ids of all voters. */
+    /** Returns the ids of all voters. */
     public SortedSet<Long> voters() {
         return voters(members);
     }
@@ -125,24 +130,24 @@ public record Membership(
         return voters;
     }
 
-    /** Whether that server votes. */
+    /** Returns whether a server is a voter. */
     public boolean isVoter(long id) {
         Member member = members.get(id);
         return member != null && member.voter();
     }
 
-    /** Whether that server is a member that does not vote. */
+    /** Returns whether a server is a non-voting member. */
     public boolean isObserver(long id) {
         Member member = members.get(id);
         return member != null && !member.voter();
     }
 
-    /** What that server's vote counts: 0 for one that has none. */
+    /** Returns the weight of a server's vote, or 0 if it is not a voter. */
     public long weight(long id) {
         return isVoter(id) ? weights.getOrDefault(id, 1L) : 0;
     }
 
-    /** When its voters are enough. */
+    /** Returns the quorum rule of this membership. */
     public Quorum quorum() {
         if (groups.isEmpty()) {
             return new Quorum.Majority(voters());
@@ -156,7 +161,7 @@ public record Membership(
         return new Quorum.Hierarchy(weighted);
     }
 
-    /** The same members in another version. */
+    /** Returns a copy with another version. */
     public Membership withVersion(long version) {
         return new Membership(version, members, groups, weights);
     }

@@ -14,47 +14,50 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Other members for an ensemble, as a client asks for them (client protocol, operation 16). Either some servers join and some leave,
- * which is possible where the majority decides, or all of them are named anew. Immutable.
+ * A client's reconfiguration request (opcode 16). It is either incremental, with joining and leaving servers, which
+ * requires majority quorums, or it lists the complete new membership. Immutable.
  *
- * @param joining servers that are added or changed, as {@code server.N=…} separated by commas; {@code null} or empty for none
- * @param leaving the numbers of servers that go, separated by commas; {@code null} or empty for none
- * @param members all lines of the membership to be, separated by commas or line ends; {@code null} or empty when servers join and leave
- * @param fromVersion the version the membership must have for this to be done, -1 for any
+ * @param joining the servers to add or change, as comma-separated {@code server.N=…} entries; {@code null} or empty for
+ *     none
+ * @param leaving the comma-separated ids of the servers to remove; {@code null} or empty for none
+ * @param members all lines of the new membership, separated by commas or line breaks; {@code null} or empty for an
+ *     incremental change
+ * @param fromVersion the expected version of the current membership, or -1 for any
  */
 public record MembershipChange(
         @Nullable String joining,
         @Nullable String leaving,
         @Nullable String members,
         long fromVersion) {
-    /** Addresses that stand for another place on every machine. */
+    /** Wildcard and loopback hosts, which denote a different endpoint on every machine. */
     private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "[::]", "127.0.0.1", "[::1]", "localhost");
 
-    /** What becomes of it. */
+    /** The result of validating a change. */
     public sealed interface Outcome {
         /**
-         * It can be proposed.
+         * The change is valid and can be proposed.
          *
-         * @param membership the members to be, with the zxid as version
+         * @param membership the new membership, with the zxid as its version
          */
         record Proposable(Membership membership) implements Outcome {}
 
         /**
-         * It cannot be done.
+         * The change is rejected.
          *
-         * @param error what the client is told
-         * @param reason the same for people
+         * @param error the error code for the client
+         * @param reason a human-readable explanation
          */
         record Refused(ErrorCode error, String reason) implements Outcome {}
     }
 
     /**
-     * Checks the change, in the order in which clients learn of what is wrong: a change is under way, the version is another one, the
-     * text makes no membership, too few voters, no quorum of the new voters is with the leader.
+     * Validates the change and computes the new membership. The checks determine which error a client sees, and run in
+     * this order: another change is pending, the version does not match, the text is invalid, there are too few voters,
+     * no quorum of the new voters is synchronized with the leader.
      *
-     * @param standing where the ensemble stands
-     * @param votersMin the fewest voters an ensemble may have
-     * @param zxid of the transaction that will carry the change
+     * @param standing the current status of the ensemble
+     * @param votersMin the minimum number of voters
+     * @param zxid the zxid of the transaction that will carry the change
      */
     public Outcome applyTo(Standing standing, int votersMin, long zxid) {
         Membership now = standing.membership();
@@ -92,7 +95,7 @@ public record MembershipChange(
         return new Outcome.Refused(error, reason);
     }
 
-    /** All members named anew. */
+    /** Parses a complete new membership. */
     private static Membership named(String text) {
         Membership next = Membership.parse(text.replace(',', '\n'));
         checkPlaces(next);
@@ -131,7 +134,7 @@ public record MembershipChange(
         return parts;
     }
 
-    /** Two servers are never at one place. Wildcards and loopback addresses for clients say nothing about the place. */
+    /** Rejects duplicate addresses. Wildcard and loopback client addresses are exempt. */
     private static void checkPlaces(Membership membership) {
         Map<String, Long> owners = new HashMap<>();
         for (Member member : membership.members().values()) {

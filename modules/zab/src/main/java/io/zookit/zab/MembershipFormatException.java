@@ -1,11 +1,13 @@
 package io.zookit.zab;
 
-/** A text that describes no ensemble. It carries no stack trace: others' texts are cheap to refuse. */
+/** Thrown when a text is not a valid membership. It has no stack trace, so rejecting a peer's input is cheap. */
 public final class MembershipFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param message the line, what is wrong with it, and what is expected
+     * Creates the exception.
+     *
+     * @param message the offending line, the problem, and the expected form
      */
     public MembershipFormatException(String message) {
         super(message, null, false, false);

@@ -7,7 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The standard text of a {@link Membership}: read leniently where configuration files are, written as every server writes it. */
+/**
+ * Parses and formats the standard text of a {@link Membership}. Parsing is as lenient as configuration files require;
+ * the output matches that of every ZooKeeper server.
+ */
 final class MembershipText {
     private static final int PORT_MAX = 65_535;
     private static final int LINES_MAX = 10_000;
@@ -62,7 +65,7 @@ final class MembershipText {
         return ids;
     }
 
-    /** Reads a line {@code server.N=…}. */
+    /** Parses a {@code server.N=…} line. */
     static Member member(String line) {
         int equals = line.indexOf('=');
         if (equals < 0 || !line.startsWith("server.")) {

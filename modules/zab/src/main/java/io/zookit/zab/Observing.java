@@ -4,7 +4,7 @@ import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 
-/** Hears from a leader what was decided: it logs and serves, and never acknowledges a transaction. */
+/** The observer role. Logs and serves committed transactions, and never acknowledges a transaction. */
 final class Observing extends Learning {
     Observing(Core core, long leader) {
         super(core, leader);

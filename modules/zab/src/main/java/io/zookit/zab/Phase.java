@@ -1,13 +1,13 @@
 package io.zookit.zab;
 
-/** How far a node has come in its role (the words of ZooKeeper's {@code zabstate}). */
+/** The protocol phase of a node. The names are those of ZooKeeper's {@code zabstate}. */
 public enum Phase {
-    /** No server leads yet. */
+    /** No leader has been elected yet. */
     ELECTION,
-    /** A leader finds the newest history and gets its epoch accepted. */
+    /** The leader verifies that it has the newest history and gets its epoch accepted. */
     DISCOVERY,
-    /** Learners get the leader's history. */
+    /** The learners receive the leader's history. */
     SYNCHRONIZATION,
-    /** Transactions flow. */
+    /** Transactions are proposed and committed. */
     BROADCAST
 }

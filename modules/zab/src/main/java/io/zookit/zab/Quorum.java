@@ -6,24 +6,24 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.LongPredicate;
 
-/** When a set of servers is enough: any two sets that are have a voter in common. */
+/** Decides whether a set of servers is a quorum. Any two quorums have at least one voter in common. */
 public sealed interface Quorum {
     /**
-     * Whether the servers that fulfil a condition are enough.
+     * Returns whether the servers that match a predicate form a quorum.
      *
-     * @param member asked of voters only
+     * @param member tested only with the ids of voters
      */
     boolean holds(LongPredicate member);
 
-    /** Whether a set of servers is enough; those without a vote count nothing. */
+    /** Returns whether a set of servers contains a quorum. Non-voters are ignored. */
     default boolean contains(Set<Long> servers) {
         return holds(servers::contains);
     }
 
     /**
-     * More than half of the voters.
+     * Requires more than half of the voters.
      *
-     * @param voters their ids
+     * @param voters the voter ids
      */
     record Majority(SortedSet<Long> voters) implements Quorum {
         @Override
@@ -39,9 +39,9 @@ public sealed interface Quorum {
     }
 
     /**
-     * More than half of the weight, in more than half of the groups that have any.
+     * Requires more than half of the weight in more than half of the groups whose total weight is not zero.
      *
-     * @param groups for each group the weights of its voters
+     * @param groups the weights of the voters of each group
      */
     record Hierarchy(SortedMap<Long, SortedMap<Long, Long>> groups) implements Quorum {
         @Override
@@ -63,10 +63,10 @@ public sealed interface Quorum {
     }
 
     /**
-     * Enough in both: while one membership gives way to the next.
+     * A joint quorum, which requires a quorum of both memberships during a reconfiguration.
      *
-     * @param old the one that is committed
-     * @param next the one that is proposed
+     * @param old the quorum of the committed membership
+     * @param next the quorum of the proposed membership
      */
     record Both(Quorum old, Quorum next) implements Quorum {
         @Override

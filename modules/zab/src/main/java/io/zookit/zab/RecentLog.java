@@ -5,14 +5,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest transactions, in memory: all that are not committed, and as many committed ones before them as the bounds allow. What
- * learners are sent comes from here, almost always.
+ * The most recent transactions, in memory: all uncommitted ones, and as many committed ones as the limits allow.
+ * Learners are almost always synchronized from here.
  */
 final class RecentLog {
     private final int transactionsMax;
     private final long bytesMax;
 
-    /** A ring; its length is a power of two. */
+    /** A ring buffer whose length is a power of two. */
     private long[] zxids = new long[64];
 
     private byte[] @Nullable [] records = new byte[64][];
@@ -27,7 +27,7 @@ final class RecentLog {
         this.afterZxid = afterZxid;
     }
 
-    /** Every transaction after it, up to the newest, is here. */
+    /** Returns the zxid after which every transaction is in memory. */
     long afterZxid() {
         return afterZxid;
     }
@@ -36,12 +36,12 @@ final class RecentLog {
         return size;
     }
 
-    /** The zxid at a place, 0 for the oldest. */
+    /** Returns the zxid at an index; index 0 is the oldest. */
     long zxid(int index) {
         return zxids[slot(index)];
     }
 
-    /** The transaction at a place, 0 for the oldest. */
+    /** Returns the transaction at an index; index 0 is the oldest. */
     byte[] record(int index) {
         byte[] record = records[slot(index)];
         if (record == null) {
@@ -50,7 +50,7 @@ final class RecentLog {
         return record;
     }
 
-    /** The place of the first transaction after a zxid; {@link #size} when there is none. */
+    /** Returns the index of the first transaction after a zxid, or {@link #size} if there is none. */
     int indexAfter(long zxid) {
         int low = 0;
         int high = size;
@@ -88,7 +88,7 @@ final class RecentLog {
         first = 0;
     }
 
-    /** Lets go of the oldest, as long as the bounds are exceeded and they are committed. */
+    /** Evicts the oldest committed transactions while a limit is exceeded. */
     void trim(long committedZxid) {
         while (size > 0 && (size > transactionsMax || bytes > bytesMax) && zxid(0) <= committedZxid) {
             afterZxid = zxid(0);
@@ -112,7 +112,7 @@ final class RecentLog {
         }
     }
 
-    /** Forgets everything: the history goes on after a snapshot. */
+    /** Clears the buffer so that the history continues after a snapshot. */
     void restart(long zxid) {
         Arrays.fill(records, null);
         first = 0;

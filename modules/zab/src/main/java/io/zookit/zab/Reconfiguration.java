@@ -8,16 +8,16 @@ import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The membership that a transaction carries: the one kind of transaction the consensus looks into. */
+/** Extracts the membership from a reconfiguration transaction. */
 final class Reconfiguration {
-    /** Where the type stands in the header of a transaction. */
+    /** The offset of the type field in a transaction header. */
     private static final int TYPE_OFFSET = 28;
 
     private static final int HEADER_BYTES = 32;
 
     private Reconfiguration() {}
 
-    /** Whether a transaction has the type of a reconfiguration. Asked of every transaction, and so without any object. */
+    /** Returns whether a transaction is a reconfiguration. Called for every transaction, so it does not allocate. */
     static boolean is(byte[] record) {
         return record.length >= HEADER_BYTES
                 && record[TYPE_OFFSET + 3] == OpCode.RECONFIG.code()
@@ -26,15 +26,17 @@ final class Reconfiguration {
                 && record[TYPE_OFFSET] == 0;
     }
 
-    /** The same of a whole array; {@code null} at once for any other type. */
+    /**
+     * Like the {@code ByteBuffer} overload, but returns {@code null} for other transaction types without allocating.
+     */
     static @Nullable Membership in(long zxid, byte[] record) {
         return is(record) ? in(zxid, ByteBuffer.wrap(record)) : null;
     }
 
     /**
-     * The membership in a transaction, with the transaction's zxid as its version.
+     * Returns the membership in a transaction, with the transaction's zxid as its version.
      *
-     * @return {@code null} when it is another kind of transaction, or describes no ensemble
+     * @return {@code null} if the transaction has another type or contains no valid membership
      */
     static @Nullable Membership in(long zxid, ByteBuffer record) {
         if (record.remaining() < HEADER_BYTES

@@ -6,15 +6,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an ensemble stands, as one of its servers sees it. Immutable.
+ * The status of an ensemble as one of its servers sees it. Immutable.
  *
- * @param membership the members that count
- * @param proposed the members that are under way, {@code null} when none are
- * @param synced the servers, this one among them, that have the history of this server while it leads, follow it and would acknowledge;
- *     those among them that are no members wait to be added. Empty while it does not lead
+ * @param membership the active membership
+ * @param proposed the proposed but uncommitted membership, or {@code null}
+ * @param synced this leader and its synchronized followers, including those that are not members yet; empty if this
+ *     server is not leading
  */
 public record Standing(Membership membership, @Nullable Membership proposed, SortedSet<Long> synced) {
-    /** Keeps a copy of the set. */
+    /** Copies the set. */
     public Standing {
         synced = Collections.unmodifiableSortedSet(new TreeSet<>(synced));
     }

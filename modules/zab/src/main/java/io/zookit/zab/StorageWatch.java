@@ -1,8 +1,8 @@
 package io.zookit.zab;
 
 /**
- * Notices a storage that hangs: it was asked to make something durable, and has reported nothing for longer than a peer may be silent. Such
- * a server is of no use to an ensemble, though its heart beats on.
+ * Detects stalled storage: a write is pending, and the storage has reported no progress for {@code syncLimit}. Such a
+ * server is useless to the ensemble, although it still responds to pings.
  */
 final class StorageWatch {
     private final LocalLog log;
@@ -16,14 +16,14 @@ final class StorageWatch {
         this.patienceMillis = settings.syncMillis();
     }
 
-    /** Time has passed. While nothing is to be done the storage cannot hang. */
+    /** Advances the time. Idle time does not count toward a stall. */
     void tick(long nowMillis) {
         if (isIdle()) {
             movedMillis = nowMillis;
         }
     }
 
-    /** The storage has reported something. */
+    /** Records that the storage has made progress. */
     void moved(long nowMillis) {
         movedMillis = nowMillis;
     }
@@ -32,7 +32,9 @@ final class StorageWatch {
         return !isIdle() && nowMillis - movedMillis >= patienceMillis;
     }
 
-    /** When it will count as hanging, unless it reports before; {@link Long#MAX_VALUE} while nothing is to be done. */
+    /**
+     * Returns when the storage will be considered stalled if it makes no progress, or {@link Long#MAX_VALUE} if idle.
+     */
     long deadlineMillis() {
         return isIdle() ? Long.MAX_VALUE : movedMillis + patienceMillis;
     }

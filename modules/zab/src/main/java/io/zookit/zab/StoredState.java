@@ -1,19 +1,20 @@
 package io.zookit.zab;
 
 /**
- * What a server found on its disk when it started.
+ * The persistent state that a server loads at startup.
  *
- * @param acceptedEpoch the newest epoch it has promised to, 0 for none
- * @param currentEpoch the epoch it last took part in, 0 for none. A crash may have left it behind the log, or, before a server's
- *     first start in an ensemble, unwritten: the node raises it (what is in the log of an epoch stands on that epoch's whole
- *     beginning, so this promises nothing new)
- * @param history the extent of its log
- * @param emptyVote whether the server votes if it has nothing
- * @param unsynced what is missing in its history: what was last saved by {@link ZabEffects#saveUnsynced}
- * @param committedZxid up to where it knows its history to be committed: what was last saved by {@link ZabEffects#saveCommitted}, or its
- *     newest snapshot if that is newer; {@link #UNMARKED} when neither was ever saved
- * @param origin the origin of its history, {@link HistoryOrigin#UNKNOWN} when it is not known
- * @param firstWriteZxid an upper bound for the first client write in its history, see {@link FirstWrite}
+ * @param acceptedEpoch the latest epoch that it has promised to a leader, or 0
+ * @param currentEpoch the latest epoch that it has taken part in, or 0. It may lag behind the log after a crash, or be
+ *     unwritten before the first start in an ensemble. The node then raises it, which promises nothing new, because a
+ *     log with a transaction of an epoch also has that epoch's whole initial history
+ * @param history the range of its log
+ * @param emptyVote whether the server votes if it has no data
+ * @param unsynced the sync mark last saved by {@link ZabEffects#saveUnsynced}
+ * @param committedZxid the zxid up to which the history is known to be committed: the value last saved by
+ *     {@link ZabEffects#saveCommitted}, or the zxid of the newest snapshot if that is higher; {@link #UNMARKED} if
+ *     neither was ever saved
+ * @param origin the origin of the history, or {@link HistoryOrigin#UNKNOWN}
+ * @param firstWriteZxid an upper bound for the zxid of the first client write; see {@link FirstWrite}
  */
 public record StoredState(
         long acceptedEpoch,
@@ -24,10 +25,10 @@ public record StoredState(
         long committedZxid,
         long origin,
         long firstWriteZxid) {
-    /** The data is of a server that did not save what it knew to be committed. */
+    /** The {@code committedZxid} of data from a server that did not save its commit position. */
     public static final long UNMARKED = -1;
 
-    /** A server whose history, unless it is empty, is assumed to hold client writes. */
+    /** Creates a state whose history, unless it is empty, is assumed to contain client writes. */
     public StoredState(
             long acceptedEpoch,
             long currentEpoch,
@@ -47,36 +48,37 @@ public record StoredState(
                 history.lastZxid() == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID);
     }
 
-    /** A server that has not heard of any commit. */
+    /** Creates a state without any known commit. */
     public StoredState(long acceptedEpoch, long currentEpoch, History history, EmptyVote emptyVote, Unsynced unsynced) {
         this(acceptedEpoch, currentEpoch, history, emptyVote, unsynced, 0, HistoryOrigin.UNKNOWN);
     }
 
-    /** A server that has no synchronisation behind it that was not completed. */
+    /** Creates a state without an incomplete synchronization. */
     public StoredState(long acceptedEpoch, long currentEpoch, History history, EmptyVote emptyVote) {
         this(acceptedEpoch, currentEpoch, history, emptyVote, Unsynced.NO);
     }
 
-    /** A server whose vote counts even if it has nothing. */
+    /** Creates the state of a server that votes even if it has no data. */
     public StoredState(long acceptedEpoch, long currentEpoch, History history) {
         this(acceptedEpoch, currentEpoch, history, EmptyVote.ALWAYS);
     }
 
-    /** Whether the server votes at all before a leader has given it everything. */
+    /** Returns whether the server may vote before a leader has fully synchronized it. */
     boolean votes() {
         return emptyVote == EmptyVote.ALWAYS
                 || (unsynced != Unsynced.YES && (emptyVote != EmptyVote.NEVER || !isEmpty()));
     }
 
-    /** Whether it leaves it to those who have a history to elect a leader. */
+    /** Returns whether the server must abstain once it finds a server with a history. */
     boolean yields() {
         return emptyVote != EmptyVote.ALWAYS && (unsynced == Unsynced.YES || isEmpty());
     }
 
     /**
-     * The newest transaction that this server knows to be committed. The log says so of all epochs but its newest one: an epoch has a
-     * transaction only if a quorum had everything before it. Data without a mark was written by a server that may have heard of commits;
-     * of that, the first transaction counts, so that it is never taken for nothing.
+     * Returns the highest zxid known to be committed. All epochs in the log except the newest are committed, because an
+     * epoch has a transaction only if a quorum had everything before it. {@link #UNMARKED} data comes from a server
+     * that may have received commits; its first transaction is treated as committed, so that the data is never mistaken
+     * for an empty history.
      */
     long floor() {
         long decided = history.decidedZxid();
@@ -89,7 +91,7 @@ public record StoredState(
         return currentEpoch == 0 && history.lastZxid() == 0;
     }
 
-    /** A server that was never started. */
+    /** Returns the state of a server that has never been started. */
     public static StoredState empty() {
         return new StoredState(0, 0, History.EMPTY);
     }

@@ -3,33 +3,37 @@ package io.zookit.zab;
 import io.zookit.model.Check;
 
 /**
- * The durable note that this server was not yet given everything by a leader. It is made before anything of a synchronisation is stored and
- * goes when that was completed: a history that came half looks like any other, and a server that starts with one has to know that.
+ * A durable marker that this server has not yet been fully synchronized by a leader. It is saved before any data of a
+ * synchronization is stored, and removed when the synchronization completes. A partially transferred history looks like
+ * any other, so a server that restarts with one needs the marker to recognize it.
  *
- * <p>{@link Unsynced#YES}: the server may have lost what it once knew, so its vote may stand for less than it has acknowledged. It counts as
- * one that is down until a leader that a quorum has accepted says UPTODATE.
+ * <p>{@link Unsynced#YES}: the server may have lost data, so its vote may report less than it has acknowledged. It is
+ * treated as down until it receives UPTODATE from a leader that a quorum has accepted.
  *
- * <p>{@link Unsynced#PART}: the server has taken part in an epoch and had nothing, which is right in an ensemble that has only begun, and
- * then a leader had committed data for it. Such a server is no candidate, and votes for no server without data.
+ * <p>{@link Unsynced#PART}: the server had taken part in an epoch and had an empty log, which is normal in a new
+ * ensemble, and then a leader had committed data for it. Such a server is not a candidate and does not vote for a
+ * server without data.
  *
  * <ul>
- *   <li>Safety: when most voters have lost their data and have found each other before the one that still has it, nothing tells them from new
- *       ones. With parts of that data they would be a quorum, and what they were not given yet would be gone.
- *   <li>Liveness: where no majority has lost anything, this costs no election. What is committed was acknowledged by a quorum, so each quorum
- *       holds a server that has it, and that one is not marked: only a server with an empty log is, and it answers NEWLEADER, which stands
- *       before all it acknowledges, after the mark is gone. The marked servers vote for that one; they need not wait for others.
- *   <li>In discovery the marked server counts, but says that it is in no epoch. So its history, of which it has acknowledged nothing, is
- *       never taken for a newer one that the leader would have to make way for.
+ *   <li>Safety: if most voters lose their data and find each other before they find the server that still has it, they
+ *       are indistinguishable from new servers. Without the marker they could form a quorum with partial copies of that
+ *       data, and the part not yet transferred would be lost.
+ *   <li>Liveness: unless a majority has lost data, the marker never prevents an election. A committed transaction was
+ *       acknowledged by a quorum, so every quorum contains a server that acknowledged it. That server is not marked:
+ *       only a server with an empty log gets the marker, and it removes the marker before its ACK of NEWLEADER, which
+ *       precedes all its other acknowledgements. The marked servers vote for that server without waiting for others.
+ *   <li>In discovery a marked server counts toward the quorum but reports current epoch 0. Its history, none of which
+ *       it has acknowledged, is therefore never taken for a newer one that would make the leader step down.
  * </ul>
  */
 final class SyncMark {
     private final ZabEffects effects;
     private Unsynced made;
 
-    /** An operator has said that it is right to go on with what there is. */
+    /** Whether an operator has confirmed that the server may continue with the data that it has. */
     private boolean overruled;
 
-    /** Changes that the storage has not reported yet. */
+    /** The number of saves that the storage has not confirmed yet. */
     private int open;
 
     SyncMark(StoredState stored, ZabEffects effects) {
@@ -38,7 +42,7 @@ final class SyncMark {
         this.overruled = stored.emptyVote() == EmptyVote.ALWAYS && made != Unsynced.NO;
     }
 
-    /** Notes that something is missing, if that is more than is noted already. */
+    /** Saves a marker if it is more severe than the current one. */
     void make(Unsynced unsynced) {
         if (unsynced.compareTo(made) > 0) {
             save(unsynced);
@@ -46,8 +50,9 @@ final class SyncMark {
     }
 
     /**
-     * This server has all that the leader of an epoch begins with, or is that leader. To be durable before it says so: from there on its history
-     * counts as one of that epoch. That holds as well where an operator has overruled the note.
+     * Removes a {@link Unsynced#PART} marker, even one that an operator has overruled, because this server has the
+     * whole initial history of an epoch or is its leader. The removal must be durable before the server acknowledges
+     * that history, since from then on it counts as a history of that epoch.
      */
     void complete() {
         if (made == Unsynced.PART) {
@@ -74,12 +79,12 @@ final class SyncMark {
         Check.state(open > 0 || unsynced == made, "the storage saved another mark than it was asked for");
     }
 
-    /** Whether this server was given a part of what is committed, and has lost nothing. */
+    /** Returns whether this server has received only part of the committed data, without having lost any. */
     boolean isPart() {
         return made == Unsynced.PART && !overruled;
     }
 
-    /** Whether a crash from here on leaves it as it is. */
+    /** Returns whether the current marker would survive a crash. */
     boolean isDurable() {
         return open == 0;
     }

@@ -3,46 +3,47 @@ package io.zookit.zab;
 import io.zookit.model.Zxid;
 
 /**
- * How a learner's history is made the leader's (Zab, synchronisation phase; the words are those of the quorum protocol).
- *
+ * The method by which a learner is brought up to the leader's history in Zab's synchronization phase.
  * <pre>
- *   DIFF from memory      the learner's last transaction is in our history, and what follows it in memory
- *   DIFF from the log     ... and what follows it on disk
- *   TRUNC                 the learner has more than we have, and nothing is missing
- *   TRUNC then DIFF       the learner has what we never had, and misses what we have
- *   SNAP                  everything else: it ends before our log begins, or we cannot tell
+ * DIFF from memory     the learner's last transaction is in our history, and the rest is in memory
+ * DIFF from the log    the same, but the rest is on disk
+ * TRUNC                the learner has extra transactions and lacks none
+ * TRUNC then DIFF      the learner has transactions that we do not have, and lacks some of ours
+ * SNAP                 otherwise, e.g. its history ends before our log starts or cannot be compared
  * </pre>
  *
- * @param source where what the learner gets comes from
- * @param truncate whether it must first remove what it has after {@code fromZxid}
- * @param fromZxid the last transaction both have; with a snapshot: the least zxid it may have
+ * @param source the source of the data to send
+ * @param truncate whether the learner must first remove its transactions after {@code fromZxid}
+ * @param fromZxid the last common transaction; for a snapshot, the lowest acceptable snapshot zxid
  */
 record SyncPlan(Source source, boolean truncate, long fromZxid) {
-    /** Where the missing transactions are taken from. */
+    /** The source of the missing transactions. */
     enum Source {
         MEMORY,
         LOG,
         SNAPSHOT
     }
 
-    /** No limit: the log is all there is to send. */
+    /** No limit on the number of transactions sent from the log. */
     static final long WHOLE_LOG = Long.MAX_VALUE;
 
     /**
-     * Decides. A pure function of one moment's facts.
+     * Computes the plan. This is a pure function.
      *
-     * <p>A snapshot is never older than what the learner shares with us: it takes the place of the learner's log, and with an older one
-     * the learner would for a while be without transactions that it has acknowledged. Nor is it so old that more follows it than may be sent from
-     * the log: a learner keeps in memory what it cannot know to be committed yet.
+     * <p>A snapshot is never older than the last transaction that the learner shares with the leader. It replaces the
+     * learner's log, so with an older one the learner would temporarily lack transactions that it has acknowledged. Nor
+     * is it so old that more transactions follow it than may be sent from the log, because a learner buffers in memory
+     * what it does not yet know to be committed.
      *
-     * <p>Cutting back to the newest common point is right because an epoch's transactions exist only where the whole beginning of
-     * that epoch is: each server that has any transaction of an epoch shares all that the epoch stands on.
+     * <p>Truncating to the last common zxid is correct because every server that has a transaction of an epoch also has
+     * that epoch's whole initial history.
      *
-     * @param peerLastZxid the learner's newest transaction
-     * @param peerCurrentEpoch the epoch it last took part in, -1 when it did not say
-     * @param history ours, up to what is committed
-     * @param memoryAfterZxid every transaction after it is in memory
-     * @param logTransactionsMax how many may be sent from the log on disk; {@link #WHOLE_LOG} before a quorum has our history
+     * @param peerLastZxid the learner's last zxid
+     * @param peerCurrentEpoch the learner's current epoch, or -1 if it did not report one
+     * @param history the leader's committed history
+     * @param memoryAfterZxid the zxid after which every transaction is in memory
+     * @param logTransactionsMax the maximum number of transactions to send from the on-disk log; {@link #WHOLE_LOG}
+     *     until a quorum has the leader's history
      */
     static SyncPlan of(
             long peerLastZxid, int peerCurrentEpoch, History history, long memoryAfterZxid, long logTransactionsMax) {
@@ -51,12 +52,14 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
             return new SyncPlan(Source.MEMORY, false, last);
         }
         if (peerLastZxid <= 0 && peerCurrentEpoch != 0 && logTransactionsMax == WHOLE_LOG && history.afterZxid() == 0) {
-            // It has nothing, and the quorum may need it: no snapshot is new enough before there is one.
+            // The learner is empty and may be needed for the quorum. Until there is a quorum, no sufficiently recent
+            // snapshot can be taken.
             return new SyncPlan(memoryAfterZxid == 0 ? Source.MEMORY : Source.LOG, false, 0);
         }
         if (peerLastZxid <= 0) {
-            // It asks for everything. One that does not say its epoch may have history all the same, and must not fall
-            // behind what it may have acknowledged; for one that has nothing any snapshot will do, and what follows it.
+            // The learner requests everything. If it reports no epoch it may still have a history, and must not fall
+            // behind what it may have acknowledged. If it is really empty, any snapshot and the transactions after it
+            // are sufficient.
             return snapshot(peerCurrentEpoch == -1 ? last : 0, history, logTransactionsMax);
         }
         boolean epochStart = Zxid.counter(peerLastZxid) == 0;

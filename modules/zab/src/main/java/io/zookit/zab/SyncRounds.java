@@ -11,7 +11,7 @@ import java.util.List;
  * <p>A sync also waits until everything proposed before it is committed. A renewal does not, so a slow disk does not cost sessions their leases.
  */
 final class SyncRounds {
-    /** In the place of a link: a client of the leader itself. */
+    /** The link id for a client of the leader itself. */
     static final long LOCAL = 0;
 
     private record Waiting(long link, long zxid, long round) {}
@@ -27,7 +27,7 @@ final class SyncRounds {
     /** The newest round that a request waits for. */
     private long wanted;
 
-    /** The newest round that has begun, and the newest that a quorum has answered. */
+    /** The latest round that has started, and the latest that a quorum has confirmed. */
     private long begun;
 
     private long answered;
@@ -38,7 +38,7 @@ final class SyncRounds {
         this.broadcast = broadcast;
     }
 
-    /** A sync came, by a learner's link or {@link #LOCAL}. */
+    /** Adds a sync from a learner's link or from {@link #LOCAL}. */
     void add(long link) {
         waiting.add(new Waiting(link, core.log.lastZxid(), begun + 1));
         requestRound();
@@ -59,7 +59,7 @@ final class SyncRounds {
         release();
     }
 
-    /** Syncs that are not answered yet. */
+    /** Returns the number of pending syncs. */
     int size() {
         return waiting.size();
     }
@@ -70,7 +70,7 @@ final class SyncRounds {
         join();
     }
 
-    /** Learners that serve by now, and have no part in the open round yet, get one. */
+    /** Pings the serving followers that are not yet part of the current round. */
     void join() {
         if (begun == answered) {
             return;
@@ -83,7 +83,9 @@ final class SyncRounds {
         }
     }
 
-    /** A learner has answered a ping. */
+    /**
+     * Completes the current round if a quorum has responded, and starts the next one if a request is waiting for it.
+     */
     void endIfEnough() {
         while (begun > answered && core.quorum().holds(this::hasAnswered)) {
             answered = begun;

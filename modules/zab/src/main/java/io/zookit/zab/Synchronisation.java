@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a leader sends learners its history: what {@link SyncPlan} says, then NEWLEADER. From there the learner is live, and nothing is
- * left out in between: what is sent is decided, sent and noted in one step.
+ * Sends the leader's history to learners according to a {@link SyncPlan}, followed by NEWLEADER. The learner then
+ * receives live proposals. No transaction is skipped in between, because the last part of the history is selected, sent
+ * and recorded in a single step.
  */
 final class Synchronisation {
     private final Core core;
@@ -18,12 +19,12 @@ final class Synchronisation {
     private final Broadcast broadcast;
 
     /**
-     * How new the snapshot for a server has to be, by its id. Large ones take longer than a learner waits; when it comes again, the one that was
-     * taken for it is still new enough, since it has acknowledged nothing meanwhile.
+     * The lowest acceptable snapshot zxid, by server id. Taking a large snapshot can outlast the learner's timeout.
+     * When the learner reconnects, that snapshot is still recent enough, since it has acknowledged nothing in between.
      */
     private final Map<Long, Long> wanted = new HashMap<>();
 
-    /** The servers for which the log was too long, by their ids. */
+    /** The ids of the servers that need a snapshot because the missing part of the log was too large. */
     private final Set<Long> withoutLog = new HashSet<>();
 
     Synchronisation(Core core, Learners learners, Broadcast broadcast) {
@@ -32,7 +33,7 @@ final class Synchronisation {
         this.broadcast = broadcast;
     }
 
-    /** Begins with a learner that has accepted the epoch. */
+    /** Starts synchronizing a learner that has accepted the epoch. */
     void begin(Learner learner) {
         long committed = broadcast.committedZxid();
         long logMax = withoutLog.contains(learner.serverId()) ? 0 : core.settings.logSyncTransactionsMax();
@@ -41,11 +42,11 @@ final class Synchronisation {
                 learner.currentEpoch(),
                 core.log.history().upTo(committed),
                 core.log.recent().afterZxid(),
-                // Before a quorum has the history there may be no newer snapshot, and no quorum without this learner.
+                // Until a quorum has the history, no newer snapshot can be taken, and the quorum may need this learner.
                 broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
         if (plan.source() == SyncPlan.Source.SNAPSHOT) {
             learner.step(Learner.Step.STREAMING);
-            // What it has by now is not taken from it, though it has acknowledged nothing of that to this leader.
+            // Preserve what the learner has received so far, even though it has acknowledged none of it to this leader.
             long shared = Math.min(learner.lastZxid(), committed);
             long atLeast = Math.max(shared, wanted.merge(learner.serverId(), plan.fromZxid(), Math::min));
             core.effects.sendSnapshot(learner.link(), atLeast);
@@ -55,7 +56,7 @@ final class Synchronisation {
         goOn(learner, plan.fromZxid());
     }
 
-    /** A learner would have to keep too much of the log in memory. It comes again, and gets a snapshot instead. */
+    /** Drops a learner that would have to buffer too much of the log. It gets a snapshot when it reconnects. */
     void tooLong(Learner learner) {
         if (broadcast.hasBegun()) {
             withoutLog.add(learner.serverId());
@@ -64,13 +65,16 @@ final class Synchronisation {
         }
     }
 
-    /** Sends what follows a zxid: from memory, then NEWLEADER; or from the log first, as much as memory has forgotten. */
+    /**
+     * Sends the transactions after a zxid and then NEWLEADER. If they are no longer all in memory, it first streams the
+     * on-disk log.
+     */
     void goOn(Learner learner, long zxid) {
         RecentLog recent = core.log.recent();
         if (zxid >= recent.afterZxid()) {
             sendFromMemory(learner, recent, zxid);
         } else if (zxid >= core.log.history().afterZxid()) {
-            // Others may have made a quorum before this server's own disk was done; the rest is in memory.
+            // Other servers may have formed a quorum before the local log was durable; the rest is in memory.
             long through = Math.min(broadcast.committedZxid(), core.log.durableZxid());
             learner.stream(through);
             core.effects.sendLog(learner.link(), zxid, through);
@@ -79,7 +83,9 @@ final class Synchronisation {
         }
     }
 
-    /** What is committed goes with its COMMIT, what is still open to followers without, and NEWLEADER ends it. */
+    /**
+     * Sends the committed transactions with their COMMITs, the uncommitted ones to followers only, and then NEWLEADER.
+     */
     private void sendFromMemory(Learner learner, RecentLog recent, long zxid) {
         long committed = broadcast.committedZxid();
         for (int i = recent.indexAfter(zxid); i < recent.size(); i++) {
@@ -92,8 +98,8 @@ final class Synchronisation {
                 learner.send(new QuorumMessage.Commit(next));
             }
         }
-        // What is under way once transactions flow is a proposal like any other; what the leader began with counts with
-        // its history.
+        // During broadcast, a pending reconfiguration is an ordinary proposal. One in the initial history takes effect
+        // together with that history.
         Membership named = broadcast.hasBegun() ? core.membership() : core.newestMembership();
         byte[] config = named.text().getBytes(StandardCharsets.UTF_8);
         learner.send(new QuorumMessage.NewLeader(broadcast.epoch(), config));

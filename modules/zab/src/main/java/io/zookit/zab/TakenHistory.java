@@ -4,8 +4,9 @@ import io.zookit.model.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history that a learner takes over from its leader: it begins with DIFF, TRUNC or SNAP and goes on with transactions, and the leader
- * says how much of it counts. What cannot be is answered with the reason to leave this leader; {@code null} says that all is well.
+ * Validates and stores the history that a learner receives from its leader: DIFF, TRUNC or SNAP, followed by
+ * transactions and commits. The methods that handle these messages return the reason for leaving the leader, or
+ * {@code null} on success.
  */
 final class TakenHistory {
     private final Core core;
@@ -18,7 +19,7 @@ final class TakenHistory {
         this.leader = leader;
     }
 
-    /** How this server's own history ends, as the leader is told: not at all when only a snapshot helps. */
+    /** Returns the last zxid to report to the leader, or 0 to force a snapshot. */
     long ownEnd() {
         return core.wantsSnapshot() ? 0 : core.log.lastZxid();
     }
@@ -27,7 +28,7 @@ final class TakenHistory {
         return begun;
     }
 
-    /** As far as the leader has said that it counts. */
+    /** Returns the zxid up to which the leader has reported the history as committed. */
     long committedZxid() {
         return committedZxid;
     }
@@ -64,9 +65,9 @@ final class TakenHistory {
     }
 
     /**
-     * A snapshot comes.
+     * Starts installing a snapshot.
      *
-     * @param link where from
+     * @param link the link on which it arrives
      */
     @Nullable
     String snap(long link, long zxid) {
@@ -83,7 +84,7 @@ final class TakenHistory {
         return null;
     }
 
-    /** The log was cut, or has given way to the snapshot. */
+    /** Verifies the end of the log after a truncation or a snapshot installation. */
     @Nullable
     String replaced() {
         if (core.log.lastZxid() != committedZxid) {
@@ -94,7 +95,7 @@ final class TakenHistory {
         return null;
     }
 
-    /** A transaction follows; the last one may come once more. */
+    /** Appends a transaction. A duplicate of the last one is ignored. */
     @Nullable
     String append(long zxid, byte[] txn) {
         if (!begun) {
@@ -111,7 +112,7 @@ final class TakenHistory {
         return null;
     }
 
-    /** It counts up to a zxid. */
+    /** Records that the history is committed up to a zxid. */
     @Nullable
     String commit(long zxid) {
         if (!begun || zxid > core.log.lastZxid()) {

@@ -3,19 +3,19 @@ package io.zookit.zab;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server that is to lead, and its history.
+ * A candidate for leader and its history.
  *
- * @param leader its id, {@link Membership#NO_SERVER} in the vote of one that may not be elected
- * @param zxid its newest transaction
- * @param peerEpoch the epoch it last took part in
+ * @param leader the candidate's id, or {@link Membership#NO_SERVER} if the sender has no candidate
+ * @param zxid the candidate's last zxid
+ * @param peerEpoch the candidate's current epoch
  */
 record Vote(long leader, long zxid, long peerEpoch) {
     /**
-     * Whether this vote wins over another one: the later epoch, then the newer transaction, then the greater id; but a voter of the
-     * membership that counts before one of the next only, which some servers may not know yet.
+     * Returns whether this vote beats another: by epoch, then by zxid, then by server id. With equal histories, a voter
+     * of the active membership beats one that is only in the proposed membership, which some servers may not have yet.
      *
-     * @param membership the one that counts
-     * @param next the newest one; the same when none is under way
+     * @param membership the active membership
+     * @param next the proposed membership, or the active one if no reconfiguration is pending
      */
     boolean beats(Vote other, Membership membership, Membership next) {
         boolean known = membership.weight(leader) > 0;
@@ -32,7 +32,7 @@ record Vote(long leader, long zxid, long peerEpoch) {
         return known == otherIsKnown ? leader > other.leader : known;
     }
 
-    // Written out: the first call of what a record brings along costs a start 20 ms or more.
+    // Written by hand because the first call of a record's generated equals adds 20 ms or more to startup.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Vote that && leader == that.leader && zxid == that.zxid && peerEpoch == that.peerEpoch;

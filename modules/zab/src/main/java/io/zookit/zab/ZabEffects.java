@@ -7,32 +7,37 @@ import io.zookit.wire.QuorumMessage.TouchedSession;
 import java.util.List;
 
 /**
- * What a {@link ZabNode} wants done. Called from within its events, on their thread, in an order that matters: the code that carries the
- * effects out keeps it for everything on one link, and for everything of the storage (append, saveEpochs, saveUnsynced, truncate,
- * reload, installSnapshot, membershipChanged are one queue, and their events come back in that order). Between two links, or a link
- * and the storage, no order is needed: what must wait for the storage is asked for only after the storage has reported.
+ * The actions that a {@link ZabNode} requests from its driver. They are called during the node's event methods, on the
+ * same thread.
  *
- * <p>Nothing here may call back into the node: code that carries out an effect at once queues the event until the node has returned.
+ * <p>The driver must preserve the order of the effects on each link, and the order of all storage effects: append,
+ * saveEpochs, saveUnsynced, truncate, reload, installSnapshot and membershipChanged form one queue, and their
+ * completion events must arrive in that order. No order is required between two links, or between a link and the
+ * storage, because an effect that depends on the storage is requested only after the completion event.
+ *
+ * <p>An implementation must not call back into the node. If it completes an effect immediately, it must queue the event
+ * until the node has returned.
  */
 public interface ZabEffects {
-    // ---- links between election ports; there is at most one for each other server, named by the server's id
+    // ---- election links; at most one per peer, identified by its server id
 
-    /** Sends a vote. When the link is down the vote is lost; when one still waits for the link, this one replaces it. */
+    /** Sends a vote. The vote is dropped if the link is down, and replaces an earlier vote that is still unsent. */
     void sendVote(long serverId, ElectionNotification vote);
 
     /**
-     * Sees to a link with that server, also in the place of one that has been silent for too long: {@link ZabNode#electionLinkUp} follows
-     * when it is there. Asked for again and again until then.
+     * Connects to a server, replacing a link that has been silent for too long. {@link ZabNode#electionLinkUp} follows
+     * on success. Called repeatedly until then.
      */
     void connectElection(long serverId);
 
-    // ---- links between quorum ports, named by numbers that are never used twice
+    // ---- quorum links, identified by ids that are never reused
 
     /**
-     * Dials the quorum port of a leader once. {@link ZabNode#leaderLinkUp} or {@link ZabNode#linkDown} follows.
+     * Makes one attempt to connect to a leader's quorum port. {@link ZabNode#leaderLinkUp} or {@link ZabNode#linkDown}
+     * follows.
      *
-     * @param link the name of the new link, below 0
-     * @param serverId the server to dial
+     * @param link the id of the new link; negative
+     * @param serverId the server to connect to
      */
     void connectLeader(long link, long serverId);
 
@@ -40,55 +45,56 @@ public interface ZabEffects {
     void send(long link, QuorumMessage message);
 
     /**
-     * Closes a link; {@link ZabNode#linkDown} may follow and is not needed.
+     * Closes a link. {@link ZabNode#linkDown} may follow but is not required.
      *
-     * @param reason why, for the log
+     * @param reason the reason to log
      */
     void closeLink(long link, String reason);
 
     /**
-     * Sends, from the log on disk, every transaction after one zxid up to another, each as PROPOSAL and COMMIT, before anything
-     * that is sent later on this link. {@link ZabNode#logSent} follows when it is on its way; when the log does not reach back so
-     * far, the driver closes the link instead.
+     * Sends the transactions after {@code afterZxid} up to {@code throughZxid} from the on-disk log, each as PROPOSAL
+     * and COMMIT, ahead of any later message on this link. {@link ZabNode#logSent} follows once they are sent. If the
+     * log does not reach back far enough, the driver closes the link instead.
      */
     void sendLog(long link, long afterZxid, long throughZxid);
 
     /**
-     * Sends a SNAP packet and the state it announces, of any snapshot that holds committed transactions only.
-     * {@link ZabNode#snapshotSent} follows with its zxid.
+     * Sends a SNAP packet followed by a snapshot that contains only committed transactions.
+     * {@link ZabNode#snapshotSent} follows with the snapshot's zxid.
      *
-     * @param atLeastZxid the snapshot may not be older: it takes the place of the learner's log, and with an older one the learner
-     *     would be without transactions that it has acknowledged. A driver that has none so new takes one once the state is there, or
-     *     closes the link
+     * @param atLeastZxid the lowest acceptable snapshot zxid. The snapshot replaces the learner's log, so with an older
+     *     one the learner would lack transactions that it has acknowledged. A driver without such a snapshot takes one
+     *     once the state has reached this zxid, or closes the link
      */
     void sendSnapshot(long link, long atLeastZxid);
 
     // ---- storage
 
     /**
-     * Logs a transaction. {@link ZabNode#appended} follows once it, or a later one, is durable. The replica applies it when
-     * {@link #commit} has reached it.
+     * Appends a transaction to the log. {@link ZabNode#appended} follows once it or a later one is durable. The replica
+     * applies it when {@link #commit} reaches its zxid.
      */
     void append(long zxid, byte[] record);
 
-    /** Makes both epochs durable, together. {@link ZabNode#epochsSaved} follows. */
+    /** Saves both epochs durably and atomically. {@link ZabNode#epochsSaved} follows. */
     void saveEpochs(long acceptedEpoch, long currentEpoch);
 
     /**
-     * Makes durable what this server was not given yet: {@link StoredState#unsynced} of its next start.
+     * Durably saves the sync mark, which becomes {@link StoredState#unsynced} at the next startup.
      * {@link ZabNode#unsyncedSaved} follows.
      */
     void saveUnsynced(Unsynced unsynced);
 
     /**
-     * Makes durable up to where this server knows its history to be committed, and the origin of that history:
-     * {@link StoredState#committedZxid} and {@link StoredState#origin} of its next start. Nothing waits for it, and no event answers.
+     * Durably saves the commit floor and the origin of the history, which become {@link StoredState#committedZxid} and
+     * {@link StoredState#origin} at the next startup. There is no completion event.
      */
     default void saveCommitted(long zxid, long origin) {}
 
     /**
-     * Durably removes every transaction after {@code zxid}, first from the snapshots, then from the log. {@link ZabNode#truncated}
-     * follows with what was left. Only transactions that no server was told to be committed are ever removed.
+     * Durably removes every transaction after {@code zxid}, first from the snapshots and then from the log.
+     * {@link ZabNode#truncated} follows with the last remaining zxid. Only transactions that were never reported as
+     * committed to any server are removed.
      */
     void truncate(long zxid);
 
@@ -101,50 +107,57 @@ public interface ZabEffects {
     }
 
     /**
-     * Throws the replica's state away and builds it anew from snapshot and log. {@link ZabNode#stateReloaded} follows.
+     * Discards the replica's state and rebuilds it from the snapshot and the log. {@link ZabNode#stateReloaded}
+     * follows.
      */
     void reload();
 
     /**
-     * Takes the snapshot that follows the SNAP packet just received on this link, makes it durable, and puts it in the place of
-     * snapshots, log and state: after a crash in between, all of the old or all of the new is there. Nothing more is read from the
-     * link meanwhile. {@link ZabNode#snapshotMembers} follows when it holds any, and what that asks for is done first; then
-     * {@link ZabNode#snapshotInstalled}, or {@link ZabNode#snapshotAbandoned} when the stream or the link broke.
+     * Receives the snapshot that follows the SNAP packet just received on this link, makes it durable, and replaces the
+     * snapshots, the log and the state with it. After a crash, either all old data or all new data must be present. No
+     * further message is read from the link during the installation.
+     *
+     * <p>If the snapshot contains a membership, {@link ZabNode#snapshotMembers} follows, and its effects are carried
+     * out first. Then {@link ZabNode#snapshotInstalled} follows, or {@link ZabNode#snapshotAbandoned} if the stream or
+     * the link failed.
      */
     void installSnapshot(long link, long zxid);
 
     // ---- replica
 
     /**
-     * Every transaction up to {@code zxid} is committed, and durable here: apply them. A watermark that only grows until
-     * {@link #discardHistory}. Zxids that the state already holds (it was recovered from the whole log) are not applied again.
+     * Requests that all transactions up to {@code zxid} be applied; they are committed and locally durable. This
+     * watermark only grows, except at {@link #discardHistory}. Transactions that the state already contains, because it
+     * was recovered from the whole log, are not applied again.
      */
     void commit(long zxid);
 
     /**
-     * The role has changed. LOOKING: whatever was in flight is dropped and clients are let go. The others: the state is that of the
-     * last {@link #commit}; serve. LEADING: the next transaction is the first of {@code epoch}.
+     * Reports a role change. For LOOKING, the replica drops all requests in flight and disconnects its clients. For any
+     * other role, it starts serving from the state of the last {@link #commit}. For LEADING, the next transaction is
+     * the first of {@code epoch}.
      *
-     * @param leader the leader's id; {@link Membership#NO_SERVER} while LOOKING
+     * @param leader the leader's id, or {@link Membership#NO_SERVER} for LOOKING
      */
     void roleChanged(PeerState role, long epoch, long leader);
 
     /**
-     * While leading: a learner's client wants something. To be handled in the order of arrival, each one that is no sync with
-     * exactly one transaction of the same session and cxid, rejected ones included; a sync with {@link ZabNode#syncFor}.
+     * Delivers a request that a learner forwarded to this leader. Requests must be handled in order of arrival: a sync
+     * with {@link ZabNode#syncFor}, and every other request, even a rejected one, with exactly one transaction that has
+     * the same session id and cxid.
      */
     void request(long link, QuorumMessage.Request request);
 
-    /** The oldest open {@link ZabNode#sync} is done: everything before it has been given to {@link #commit}. */
+    /** Completes the oldest pending {@link ZabNode#sync}. Everything before it has been passed to {@link #commit}. */
     void synced();
 
-    /** While leading: a learner's clients showed themselves. */
+    /** Reports to the leader the sessions that were active on a learner. */
     void touched(long link, List<TouchedSession> sessions);
 
-    /** While leading: a learner asks whether a session may go on there. The answer is {@link ZabNode#revalidated}. */
+    /** Delivers to the leader a learner's request to revalidate a session. Respond with {@link ZabNode#revalidated}. */
     void revalidate(long link, long sessionId, int timeoutMillis);
 
-    /** The leader's answer to {@link ZabNode#revalidate}. */
+    /** Delivers the leader's response to {@link ZabNode#revalidate}. */
     void revalidated(long sessionId, boolean valid);
 
     /**
@@ -160,32 +173,34 @@ public interface ZabEffects {
     /** Completes the oldest pending {@link ZabNode#renewLeases} or {@link ZabNode#confirmLeases}. */
     default void leasesRenewed(List<Long> refused) {}
 
-    /** Other members than before: they are made durable; links and configuration file follow. */
+    /**
+     * Reports a new active membership. The driver saves it durably and updates the links and the configuration file.
+     */
     void membershipChanged(Membership membership);
 
-    /** The node has stopped for good: no event does anything any more. The process should end. */
+    /** Reports that the node has stopped permanently and ignores all further events. The process should exit. */
     void stopped(String reason);
 
     /**
-     * This server has nothing, or not everything, and has heard of one that has: it votes no more until a leader has given it the data.
-     * For people.
+     * Informs the operator that this server lacks all or part of the data and has found a server that has it. This
+     * server does not vote until a leader has synchronized it.
      *
-     * @param serverId the one that has data
+     * @param serverId the server that has data
      */
     default void abstains(long serverId) {}
 
     /**
-     * This server was given a part of what is committed, and finds no member that has all of it ({@link Unsynced#PART}): it waits for one.
-     * For people.
+     * Informs the operator that this server has only part of the committed data ({@link Unsynced#PART}) and is waiting
+     * for a member that has all of it.
      */
     default void awaitsRest() {}
 
     /**
-     * This server has data that another one lacks, though that one leads or wants to: it keeps its data, and waits until a member that has
-     * the data leads. For people: they may have to act.
+     * Informs the operator, who may have to intervene, that a leader or candidate lacks data that this server has. This
+     * server keeps its data and waits until a member that has the data leads.
      *
-     * @param serverId the other one
-     * @param reason a sentence that says why, without its full stop
+     * @param serverId the leader or candidate
+     * @param reason an explanatory sentence without a final period
      */
     default void keepsHistory(long serverId, String reason) {}
 

@@ -9,35 +9,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server's part in the consensus of an ensemble: a state machine without threads, clock, sockets or files. Events go in as
- * method calls, effects come out through {@link ZabEffects} before the call returns. It owns no time: {@link #tick} tells it.
+ * One server's implementation of the Zab protocol, as a state machine without threads, clock, sockets or files. Events
+ * are method calls, and their effects are passed to {@link ZabEffects} before the call returns. The driver supplies the
+ * time through {@link #tick}.
  *
- * <p>The one rule: nothing that promises durability (an accepted epoch, the answer to NEWLEADER, the acknowledgement of a
- * proposal) goes out before the storage has reported that it is durable.
+ * <p>The central invariant: a message that promises durability (ACKEPOCH, the ACK of NEWLEADER, the ACK of a proposal)
+ * is never sent before the storage has confirmed the write.
  *
- * <p>Messages of peers can never break the node: what makes no sense closes that peer's link, with a reason. What the driver or the
- * replica does wrong fails with {@link IllegalStateException}. One thread at a time.
+ * <p>An invalid message from a peer never breaks the node; it closes that peer's link, with a reason. Misuse by the
+ * driver or the replica throws {@link IllegalStateException}. Not thread-safe.
  */
 public final class ZabNode {
     private final Core core;
     private boolean started;
 
     /**
-     * A node that has not begun.
+     * Creates a node that is not started yet.
      *
-     * @param settings its numbers
-     * @param membership the ensemble as this server knows it
-     * @param stored what was found on disk
-     * @param seed of all chance (pauses after failed attempts)
-     * @param effects where effects go
+     * @param settings the timeouts and limits
+     * @param membership the active membership known to this server
+     * @param stored the state loaded from disk
+     * @param seed the seed for the jitter of retry delays
+     * @param effects the receiver of the effects
      */
     public ZabNode(ZabSettings settings, Membership membership, StoredState stored, long seed, ZabEffects effects) {
         core = new Core(settings, membership, stored, seed, effects);
     }
 
     /**
-     * Tells, before {@link #start}, of a reconfiguration in the log that this server does not know to be committed: the newest one
-     * whose zxid is above the version of the membership it goes by. Until it is decided, quorums of both are needed.
+     * Reports a logged reconfiguration that is not known to be committed: the newest one whose zxid is above the
+     * version of the active membership. Until it is decided, quorums of both memberships are required. Call before
+     * {@link #start}.
      */
     public void recoveredMembership(Membership proposed) {
         Check.state(!started, "what was recovered is told before the start");
@@ -46,7 +48,7 @@ public final class ZabNode {
 
     // ---- time
 
-    /** Begins: the server is LOOKING from here. Called once, first. */
+    /** Starts the node in the LOOKING state. Call once, before any other event. */
     public void start(long nowMillis) {
         Check.state(!started, "a node is started once");
         started = true;
@@ -56,9 +58,9 @@ public final class ZabNode {
     }
 
     /**
-     * Tells the time: at the latest at {@link #nextDeadlineMillis}, and before other events when time has passed.
+     * Advances the time. Call no later than {@link #nextDeadlineMillis}, and before other events if time has passed.
      *
-     * @param nowMillis of any clock that never goes back
+     * @param nowMillis the time of any monotonic clock
      */
     public void tick(long nowMillis) {
         core.nowMillis(nowMillis);
@@ -68,7 +70,7 @@ public final class ZabNode {
         }
     }
 
-    /** When {@link #tick} is next needed, if nothing else happens; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #tick} is next due if no other event occurs, or {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineMillis() {
         return isRunning()
                 ? Math.min(core.role().nextDeadlineMillis(), core.floor.nextDeadlineMillis())
@@ -79,22 +81,22 @@ public final class ZabNode {
         return started && !core.isStopped();
     }
 
-    // ---- links between election ports
+    // ---- election links
 
-    /** There is a link with that server, or a new one in the place of an older one. */
+    /** Reports that an election link to a server was established, possibly replacing an older one. */
     public void electionLinkUp(long serverId) {
         core.election.linkUp(serverId);
         if (isRunning()) {
             if (state() != PeerState.LOOKING) {
-                // The other end may wait for the first bytes before it takes the link: they tell whether it has to ask
-                // who this server is.
+                // The peer may wait for the first bytes before it accepts the link, since they show whether it must
+                // authenticate this server.
                 core.election.tell(serverId);
             }
             core.role().electionLinksChanged(serverId, true);
         }
     }
 
-    /** There is none any more. */
+    /** Reports that the election link to a server was closed. */
     public void electionLinkDown(long serverId) {
         core.election.linkDown(serverId);
         if (isRunning()) {
@@ -102,7 +104,7 @@ public final class ZabNode {
         }
     }
 
-    /** A vote came in. {@code serverId} is the server the link belongs to, also one outside of the membership. */
+    /** Delivers a vote. {@code serverId} identifies the peer of the link, which need not be a member. */
     public void voteReceived(long serverId, ElectionNotification vote) {
         if (!isRunning() || serverId == core.serverId()) {
             return;
@@ -127,7 +129,7 @@ public final class ZabNode {
         }
         core.election.heard(serverId, vote);
         core.role().voteReceived(serverId, vote);
-        // One without a vote has nothing to tell that counts, and a voter would answer it: the two would never stop.
+        // A non-voter does not respond: its vote is irrelevant, and the voter would respond in turn, endlessly.
         boolean asks = vote.state() == PeerState.LOOKING && core.isVoter(core.serverId());
         if (asks && (!looking || vote.round() < core.election.round())) {
             core.election.tell(serverId);
@@ -136,7 +138,7 @@ public final class ZabNode {
         }
     }
 
-    /** A vote from another history, or for a candidate from there, is answered and does not count. */
+    /** Handles a vote whose sender or candidate has a history with a different origin. The vote is not counted. */
     private void strangerVoted(long serverId, ElectionNotification vote, boolean looking) {
         if (looking) {
             core.floor.meetsStranger(core.election.isStranger(serverId) ? serverId : vote.leader());
@@ -146,8 +148,8 @@ public final class ZabNode {
     }
 
     /**
-     * Whether a voter asks for a leader where there is none for it: it goes by earlier members, and this server was one of them, but is none
-     * any more. Perhaps it knows no other server, and then no other would tell it that it belongs to others now.
+     * Returns whether this non-voter must respond to a voter with an outdated membership. This server may be the only
+     * former member that the voter can reach, and then no other server would send it the new membership.
      */
     private boolean isLeftBehind(long serverId, ElectionNotification vote) {
         if (core.isVoter(core.serverId()) || !core.settings.reconfigEnabled()) {
@@ -159,10 +161,10 @@ public final class ZabNode {
                 && core.election.mayAnswer(serverId, vote);
     }
 
-    /** Others may have been reconfigured while this server was away. A text that cannot be read is as good as none. */
+    /** Adopts a newer membership from a vote, since a reconfiguration may have been missed. Ignores malformed text. */
     private void adoptNewerMembership(byte @Nullable [] config) {
         Membership theirs = core.settings.reconfigEnabled() ? membershipIn(config) : null;
-        // Votes carry memberships that count: also one that is known here, and not known to be decided.
+        // Votes carry only active memberships, so adopt it even if it is still recorded here as undecided.
         if (theirs != null && theirs.version() > core.membership().version()) {
             core.adopt(theirs);
             core.become(new Looking(core));
@@ -177,12 +179,12 @@ public final class ZabNode {
         }
     }
 
-    // ---- links between quorum ports
+    // ---- quorum links
 
     /**
-     * A server dialed this server's quorum port.
+     * Reports that a server has connected to this server's quorum port.
      *
-     * @param link a name above 0, never used before
+     * @param link a positive link id that has not been used before
      */
     public void learnerLinkUp(long link) {
         Check.state(link > 0, "the names of learners' links are above 0");
@@ -193,14 +195,14 @@ public final class ZabNode {
         }
     }
 
-    /** The link of {@link ZabEffects#connectLeader} is there. */
+    /** Reports that the link requested by {@link ZabEffects#connectLeader} is established. */
     public void leaderLinkUp(long link) {
         if (isRunning()) {
             core.role().leaderLinkUp(link);
         }
     }
 
-    /** A link is gone, or did not come to be. Unknown links are ignored. */
+    /** Reports that a link was closed or could not be established. Unknown links are ignored. */
     public void linkDown(long link) {
         if (isRunning()) {
             core.forgetEarlyLearner(link);
@@ -208,7 +210,7 @@ public final class ZabNode {
         }
     }
 
-    /** A message came in. Of a link that the node has closed it is ignored. */
+    /** Delivers a message. Messages from a link that the node has closed are ignored. */
     public void received(long link, QuorumMessage message) {
         if (isRunning() && !core.keepForLater(link, message)) {
             core.role().received(link, message);
@@ -216,15 +218,16 @@ public final class ZabNode {
     }
 
     /**
-     * Whether messages wait here until the log has been cut or replaced. The driver reads only so much more meanwhile as it has memory for.
+     * Returns whether the node is buffering received messages until the log has been truncated or replaced. During that
+     * time the driver must limit how much it reads.
      */
     public boolean keepsReceived() {
         return isRunning() && core.log.isBusy();
     }
 
-    // ---- storage; every event answers an effect, in the order of the effects
+    // ---- storage; each event completes an effect, in the order of the effects
 
-    /** Everything appended up to {@code zxid} is durable. */
+    /** Reports that the log is durable up to {@code zxid}. */
     public void appended(long zxid) {
         if (isRunning() && core.log.appended(zxid)) {
             core.storage.moved(core.nowMillis());
@@ -232,7 +235,7 @@ public final class ZabNode {
         }
     }
 
-    /** These epochs are durable. */
+    /** Reports that these epochs are durable. */
     public void epochsSaved(long acceptedEpoch, long currentEpoch) {
         if (isRunning()) {
             core.epochs.saved(acceptedEpoch, currentEpoch);
@@ -241,7 +244,7 @@ public final class ZabNode {
         }
     }
 
-    /** It is durable what this server was not given yet. */
+    /** Reports that the sync mark is durable. */
     public void unsyncedSaved(Unsynced unsynced) {
         if (isRunning()) {
             core.syncMark.saved(unsynced);
@@ -249,7 +252,7 @@ public final class ZabNode {
         }
     }
 
-    /** The log ends with {@code lastZxid} now, verified by reading it. */
+    /** Reports that the log was truncated and now ends at {@code lastZxid}, as verified by reading it. */
     public void truncated(long lastZxid) {
         if (isRunning()) {
             core.log.truncated(lastZxid);
@@ -257,7 +260,7 @@ public final class ZabNode {
         }
     }
 
-    /** The replica's state is the one of snapshot and log. */
+    /** Reports that the replica's state has been rebuilt from the snapshot and the log. */
     public void stateReloaded() {
         if (isRunning()) {
             core.log.reloaded();
@@ -266,9 +269,10 @@ public final class ZabNode {
     }
 
     /**
-     * The leader's snapshot has come to its end, is not durable yet, and holds these members: they are decided, as everything in a
-     * snapshot is. The driver makes the snapshot durable after what this asks for. A learner that goes by older members than its history could
-     * elect a leader with those who have left, and lose what came after.
+     * Reports the membership in a leader's snapshot that is fully received but not yet durable. The membership is
+     * committed, like everything in a snapshot. The driver must carry out the effects of this call before it makes the
+     * snapshot durable. Otherwise a learner whose membership is older than its history could elect a leader together
+     * with removed servers, and lose later transactions.
      */
     public void snapshotMembers(Membership members) {
         if (isRunning()
@@ -278,7 +282,7 @@ public final class ZabNode {
         }
     }
 
-    /** Snapshot and state are those that the leader sent; the log is empty. */
+    /** Reports that the leader's snapshot has replaced the local snapshots and state. The log is empty. */
     public void snapshotInstalled(long zxid) {
         snapshotInstalled(zxid, true);
     }
@@ -296,7 +300,7 @@ public final class ZabNode {
         }
     }
 
-    /** The leader's snapshot did not come to its end: everything is as it was before it. */
+    /** Reports that the leader's snapshot was not installed. The local data is unchanged. */
     public void snapshotAbandoned() {
         if (isRunning()) {
             core.log.abandoned();
@@ -305,7 +309,7 @@ public final class ZabNode {
     }
 
     /**
-     * The leader's snapshot has come to its end, and no client has ever written to it, while clients have written to what is committed here.
+     * Reports that the leader's snapshot contains no client write, while the local committed history does.
      * {@link #snapshotAbandoned} follows.
      */
     public void snapshotWithoutData() {
@@ -314,14 +318,16 @@ public final class ZabNode {
         }
     }
 
-    /** A snapshot is on its way to a learner, complete. Ignored for links that are gone. */
+    /** Reports that a snapshot has been completely sent to a learner. Ignored for closed links. */
     public void snapshotSent(long link, long zxid) {
         if (isRunning()) {
             core.role().snapshotSent(link, zxid);
         }
     }
 
-    /** What {@link ZabEffects#sendLog} asked for is on its way. Ignored for links that are gone. */
+    /**
+     * Reports that the transactions requested by {@link ZabEffects#sendLog} have been sent. Ignored for closed links.
+     */
     public void logSent(long link) {
         if (isRunning()) {
             core.role().logSent(link);
@@ -329,10 +335,10 @@ public final class ZabNode {
     }
 
     /**
-     * More of the log is on its way to a learner than it should keep in memory, which it does with what it cannot know to be committed yet. Ignored
-     * for links that are gone.
+     * Reports that more of the log has been sent than a learner should hold in memory. A learner buffers the
+     * transactions that it does not yet know to be committed. Ignored for closed links.
      *
-     * @param zxid how far it was sent
+     * @param zxid the last zxid sent
      */
     public void logIsLong(long link, long zxid) {
         if (isRunning()) {
@@ -340,19 +346,19 @@ public final class ZabNode {
         }
     }
 
-    /** The log forgot its beginning: see {@link History#afterZxid}. */
+    /** Reports that the start of the log has been purged; see {@link History#afterZxid}. */
     public void purged(long afterZxid) {
         if (isRunning()) {
             core.log.purged(afterZxid);
         }
     }
 
-    /** The storage failed: the node leaves its role and stops for good. */
+    /** Reports a storage failure. The node leaves its role and stops permanently. */
     public void storageFailed(String reason) {
         core.stop("the storage failed: " + reason);
     }
 
-    /** This server cannot do its part any more, for a reason other than its storage: the node leaves its role and stops for good. */
+    /** Reports a fatal failure outside the storage. The node leaves its role and stops permanently. */
     public void failed(String reason) {
         core.stop(reason);
     }
@@ -360,22 +366,25 @@ public final class ZabNode {
     // ---- replica
 
     /**
-     * Proposes a transaction. It is appended and sent before this returns. One of the type reconfig changes the membership: from here to
-     * its commit, and for it, quorums of the old and of the new membership are needed.
+     * Proposes a transaction. The append and send effects are issued before this method returns. A reconfig transaction
+     * changes the membership: it requires quorums of both the old and the new membership, as does everything else until
+     * it is committed.
      *
-     * @param zxid the one after the last proposed, of the epoch the role was given with. A zxid of a later epoch is not proposed: it
-     *     ends this role, and the ensemble continues above that epoch
-     * @param record its bytes; never changed afterwards
-     * @return whether it was proposed; false when this server does not lead that epoch any more, or is about to end it: the proposer
-     *     learns, or has learned, so by {@link ZabEffects#roleChanged}
-     * @throws IllegalStateException when the zxid is another one, or when a membership is proposed while another one is under way: a bug
-     *     of ours
+     * @param zxid the successor of the last proposed zxid, in the epoch reported with the role. A zxid of a later epoch
+     *     is not proposed: it ends this role, and the ensemble continues above that epoch
+     * @param record the serialized transaction; must not be modified afterwards
+     * @return whether it was proposed; false if this server no longer leads that epoch or is about to end it, which is
+     *     reported by {@link ZabEffects#roleChanged} before or after this call
+     * @throws IllegalStateException if the zxid is out of sequence, or a reconfiguration is proposed while another is
+     *     pending; both are bugs in the caller
      */
     public boolean propose(long zxid, byte[] record) {
         return isRunning() && core.role().propose(zxid, record);
     }
 
-    /** The state holds everything up to {@code zxid}. Only checked: nothing is applied that is not durable here. */
+    /**
+     * Reports that the state contains everything up to {@code zxid}. Only asserts that this zxid is locally durable.
+     */
     public void applied(long zxid) {
         if (isRunning()) {
             core.applied(zxid);
@@ -383,10 +392,10 @@ public final class ZabNode {
     }
 
     /**
-     * While leading: a client of this server wants to read what every earlier write left. {@link ZabEffects#synced} follows, in
-     * order, unless the role changes.
+     * Starts a sync for a client of this leader, so that the client can read the results of all earlier writes.
+     * {@link ZabEffects#synced} follows, in order, unless the role changes.
      *
-     * <p>While following or observing: the request goes to the leader with {@link #forward}, and nothing is to be called here.
+     * <p>On a learner, use {@link #forward} instead.
      */
     public void sync() {
         if (isRunning()) {
@@ -394,35 +403,37 @@ public final class ZabNode {
         }
     }
 
-    /** While leading: the same for a learner's client; the learner is told. */
+    /** Starts a sync on the leader for a learner's client. The response is sent to the learner. */
     public void syncFor(long link) {
         if (isRunning()) {
             core.role().syncFor(link);
         }
     }
 
-    /** While following or observing: hands a client's request to the leader, a sync too. Dropped in any other role. */
+    /**
+     * Forwards a client request, which may be a sync, to the leader. Ignored unless this server is a serving learner.
+     */
     public void forward(QuorumMessage.Request request) {
         if (isRunning()) {
             core.role().forward(request);
         }
     }
 
-    /** While following or observing: asks the leader whether a session may go on here. Dropped in any other role. */
+    /** Requests that the leader revalidate a session. Ignored unless this server is a serving learner. */
     public void revalidate(long sessionId, int timeoutMillis) {
         if (isRunning()) {
             core.role().revalidate(sessionId, timeoutMillis);
         }
     }
 
-    /** While leading: the answer to a learner's question. */
+    /** Sends the leader's response to a learner's revalidation request. */
     public void revalidated(long link, long sessionId, boolean valid) {
         if (isRunning()) {
             core.role().revalidated(link, sessionId, valid);
         }
     }
 
-    /** While following or observing: a session showed itself; the leader hears of it with the next ping. */
+    /** Records session activity on a learner. It is reported to the leader with the next ping response. */
     public void touched(long sessionId, int timeoutMillis) {
         if (isRunning()) {
             core.role().touched(sessionId, timeoutMillis);
@@ -448,59 +459,62 @@ public final class ZabNode {
         confirmLeasesFor(SyncRounds.LOCAL, refused);
     }
 
-    // ---- what can be seen from outside, for people and tests
+    // ---- state for monitoring and tests
 
-    /** The role. While it is not yet served in, {@link #phase} says how far it is. */
+    /** Returns the role. {@link #phase} shows whether the node is already serving in it. */
     public PeerState state() {
         return core.role().state();
     }
 
-    /** How far the node is in its role. */
+    /** Returns the protocol phase. */
     public Phase phase() {
         return core.role().phase();
     }
 
-    /** The newest epoch this server has promised to, durably. */
+    /** Returns the durable accepted epoch, the latest that this server has promised to a leader. */
     public long acceptedEpoch() {
         return core.epochs.durableAccepted();
     }
 
-    /** The epoch this server last took part in, durably. */
+    /** Returns the durable current epoch, the latest that this server has taken part in. */
     public long currentEpoch() {
         return core.epochs.durableCurrent();
     }
 
-    /** The leader it follows or is, {@link Membership#NO_SERVER} while LOOKING. */
+    /** Returns the leader's id, which may be this server's, or {@link Membership#NO_SERVER} while LOOKING. */
     public long leader() {
         return core.role().leader();
     }
 
-    /** The servers that follow or observe this one. */
+    /** Returns the numbers of this server's learners. */
     public LearnerCounts learnerCounts() {
         return core.role().learnerCounts();
     }
 
-    /** The numbers of the observers that have this leader's history, by the names of their links; none while it does not lead. */
+    /** Returns the server ids of the synchronized observers, by link id. Empty if this server is not leading. */
     public Map<Long, Long> syncedObservers() {
         return core.role().syncedObservers();
     }
 
-    /** The newest transaction that was appended, durable or not. */
+    /** Returns the last appended zxid, which need not be durable yet. */
     public long lastZxid() {
         return core.log.lastZxid();
     }
 
-    /** The watermark last given to {@link ZabEffects#commit}, 0 before the first. */
+    /** Returns the zxid last passed to {@link ZabEffects#commit}, or 0 before the first commit. */
     public long committedZxid() {
         return core.committedZxid();
     }
 
-    /** The members this server goes by. */
+    /** Returns the active membership. */
     public Membership membership() {
         return core.membership();
     }
 
-    /** Where the ensemble stands: what a {@link MembershipChange} is checked against. The same object as long as nothing changes. */
+    /**
+     * Returns the ensemble status against which a {@link MembershipChange} is validated. The same object is returned
+     * until the status changes.
+     */
     public Standing standing() {
         return core.standing();
     }

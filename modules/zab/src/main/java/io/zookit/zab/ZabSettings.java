@@ -3,23 +3,26 @@ package io.zookit.zab;
 import io.zookit.model.Zxid;
 
 /**
- * The numbers a node works with. Times are milliseconds unless they say ticks.
+ * The timeouts and limits of a node.
  *
  * @param serverId this server's id
  * @param tickTimeMillis the length of a tick ({@code tickTime})
- * @param initLimitTicks the most ticks until a quorum is found, accepted and synchronised, each ({@code initLimit})
- * @param syncLimitTicks the most ticks a peer may be silent ({@code syncLimit})
- * @param reconfigEnabled whether configurations that others have, or clients ask for, are adopted ({@code reconfigEnabled})
- * @param electionSilenceMillis how long no better vote may come before a quorum of votes decides; not waited for when every voter
- *     with a link has voted alike
- * @param notificationMillisMin the first pause before votes are sent again; it doubles up to {@code notificationMillisMax}
- * @param retryMillisMin the first pause after an attempt to lead or follow has failed; it doubles up to {@code retryMillisMax}
- * @param historyTransactionsMax how many committed transactions are kept in memory for learners ({@code commitLogCount})
- * @param historyBytesMax how many bytes of them
- * @param logSyncTransactionsMax how many transactions a learner may be sent from the log on disk before a snapshot is thought
- *     cheaper; 0 for always a snapshot
- * @param linkBytesMax how many bytes may be on their way to a learner, unconfirmed, before it is cut off
- * @param counterMax the counter of the last transaction of an epoch: a leader that reaches it steps down
+ * @param initLimitTicks the time limit for each of these steps: a quorum connects, accepts the epoch, and synchronizes
+ *     ({@code initLimit})
+ * @param syncLimitTicks how long a peer may be silent ({@code syncLimit})
+ * @param reconfigEnabled whether memberships from peers and client requests are adopted ({@code reconfigEnabled})
+ * @param electionSilenceMillis how long to wait for a better vote after a quorum agrees; skipped if all connected
+ *     voters agree
+ * @param notificationMillisMin the initial interval for resending votes; it doubles up to {@code notificationMillisMax}
+ * @param retryMillisMin the initial delay after a failed attempt to lead or follow; it doubles up to
+ *     {@code retryMillisMax}
+ * @param historyTransactionsMax the maximum number of committed transactions kept in memory for learners
+ *     ({@code commitLogCount})
+ * @param historyBytesMax the maximum total size of those transactions
+ * @param logSyncTransactionsMax the maximum number of transactions sent to a learner from the on-disk log, above which
+ *     a snapshot is sent instead; 0 always selects the snapshot
+ * @param linkBytesMax the maximum number of unconfirmed bytes sent to a learner before it is disconnected
+ * @param counterMax the counter of the last zxid of an epoch; a leader that reaches it steps down
  */
 public record ZabSettings(
         long serverId,
@@ -37,10 +40,10 @@ public record ZabSettings(
         long logSyncTransactionsMax,
         long linkBytesMax,
         long counterMax) {
-    /** Transactions an epoch is ended before its counter is full. */
+    /** An epoch ends this many transactions before its counter would overflow. */
     private static final long ROLLOVER_MARGIN = 1 << 20;
 
-    /** The defaults, for what a configuration file says. */
+    /** Returns settings with the given values from the configuration file, and defaults for the rest. */
     public static ZabSettings of(long serverId, int tickTimeMillis, int initLimitTicks, int syncLimitTicks) {
         return new ZabSettings(
                 serverId,
@@ -60,7 +63,7 @@ public record ZabSettings(
                 Zxid.COUNTER_MAX - ROLLOVER_MARGIN);
     }
 
-    /** The same with other bounds for what is kept for learners. */
+    /** Returns a copy with other limits for the history that is kept and sent to learners. */
     public ZabSettings withHistory(int transactionsMax, long bytesMax, long logTransactionsMax) {
         return new ZabSettings(
                 serverId,
@@ -80,7 +83,7 @@ public record ZabSettings(
                 counterMax);
     }
 
-    /** The same with other pauses before votes are sent again. */
+    /** Returns a copy with other intervals for resending votes. */
     public ZabSettings withNotifications(int millisMin, int millisMax) {
         return new ZabSettings(
                 serverId,
@@ -100,7 +103,7 @@ public record ZabSettings(
                 counterMax);
     }
 
-    /** The same with other bounds for a link and an epoch. */
+    /** Returns a copy with other limits for unconfirmed bytes and for the zxid counter. */
     public ZabSettings withBounds(long linkBytesMax, long counterMax) {
         return new ZabSettings(
                 serverId,
@@ -120,7 +123,7 @@ public record ZabSettings(
                 counterMax);
     }
 
-    /** The same with reconfiguration switched on or off. */
+    /** Returns a copy with reconfiguration enabled or disabled. */
     public ZabSettings withReconfig(boolean reconfigEnabled) {
         return new ZabSettings(
                 serverId,

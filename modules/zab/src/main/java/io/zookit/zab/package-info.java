@@ -1,19 +1,17 @@
 /**
- * Consensus of an ensemble, without input or output of its own.
- *
+ * The Zab consensus protocol as a state machine without I/O.
  * <pre>
- *              events: time, links, messages, what the storage did, what the replica wants
- *                                            │
- *                                        ZabNode
- *      Looking ──► Following / Observing ──► Looking        one role at a time, a file each
- *              └─► Leading ───────────────► Looking
- *                                            │
- *                  effects, in order: {@link io.zookit.zab.ZabEffects}
+ * events: time, links, messages, storage completions, replica requests
+ *      │
+ *   ZabNode      Looking ──► Following / Observing ──► Looking        one role at a time, one class each
+ *                        └─► Leading ───────────────► Looking
+ *      │
+ * effects, in order: {@link io.zookit.zab.ZabEffects}
  * </pre>
- *
- * {@link io.zookit.zab.ZabNode} is the door; {@link io.zookit.zab.Membership} says who votes, {@link io.zookit.zab.Quorum} when that
- * is enough, and {@link io.zookit.zab.SyncPlan} how a learner's history is made the leader's. Messages are values of
- * {@code io.zookit.wire}. Nothing here is safe for use by two threads.
+ * {@link io.zookit.zab.ZabNode} is the entry point. {@link io.zookit.zab.Membership} lists the voters,
+ * {@link io.zookit.zab.Quorum} decides whether a set of them is a quorum, and {@link io.zookit.zab.SyncPlan} chooses
+ * how to synchronize a learner. The message types are in {@code io.zookit.wire}. The mutable classes are not
+ * thread-safe.
  */
 @NullMarked
 package io.zookit.zab;
