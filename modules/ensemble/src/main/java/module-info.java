@@ -1,4 +1,4 @@
-/** A member of an ensemble around its consensus core: what it stores, sends, takes in and cuts, without sockets and threads. */
+/** The storage and state transfer logic of an ensemble member, without sockets or threads. */
 module io.zookit.ensemble {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.zab;

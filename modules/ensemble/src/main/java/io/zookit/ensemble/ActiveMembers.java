@@ -6,7 +6,10 @@ import io.zookit.zab.Membership;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The members that count here, for all who go by them: the links, the clients of this server, and its storage. Owned by the loop. */
+/**
+ * Holds the active membership and propagates its changes to the links, the client listener and the storage. Not
+ * thread-safe; used by the event loop.
+ */
 final class ActiveMembers {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveMembers.class);
 
@@ -18,7 +21,9 @@ final class ActiveMembers {
     private Membership known;
 
     /**
-     * @param known those that count at the start
+     * Creates the holder.
+     *
+     * @param known the active membership at startup
      */
     ActiveMembers(
             MemberSettings settings,
@@ -35,7 +40,10 @@ final class ActiveMembers {
         this.known = known;
     }
 
-    /** Before the loop and the log thread run: the configuration may name other members than those that count. */
+    /**
+     * Propagates the initial membership if it differs from the configured one. Called before the event loop and the log
+     * thread run.
+     */
     void begin() {
         if (!known.equals(settings.configured())) {
             listener.stored(known);
@@ -43,7 +51,7 @@ final class ActiveMembers {
         }
     }
 
-    /** The members are others from now on. */
+    /** Activates a new membership. */
     void change(Membership next) {
         LOG.info(
                 "the servers of the ensemble are {}, version {}",
@@ -61,7 +69,7 @@ final class ActiveMembers {
         }
     }
 
-    /** A snapshot holds everything up to its zxid, and the members were told of that before. */
+    /** Records that the membership changes up to the new snapshot's zxid have all been handled. */
     void snapshotTaken() {
         if (settings.zab().reconfigEnabled()) {
             bridge.store(stored::settle);

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries the effects of the core to those they concern. Called by the node, on the loop. */
+/**
+ * Dispatches the effects of the Zab node to the links, the storage and the replica. Called by the node on the event
+ * loop.
+ */
 final class Carrier implements ZabEffects {
     private static final Logger LOG = LoggerFactory.getLogger(Carrier.class);
 
@@ -47,21 +50,21 @@ final class Carrier implements ZabEffects {
         this.missing = missing;
     }
 
-    /** Tells the members the server begins with. On the loop, before the node starts. */
+    /** Publishes the initial membership. Called on the event loop before the node starts. */
     void begin(ZabNode node) {
         this.node = node;
         standing.update(node);
         replica.membershipChanged(node.membership().text());
     }
 
-    /** Before a listener hears of what makes it ask about the members. */
+    /** Publishes the ensemble status. Called before any notification whose listener may query the membership. */
     private void updateStanding() {
         if (node != null) {
             standing.update(node);
         }
     }
 
-    /** The role as a word. Any thread. */
+    /** Returns the name of the current role. Thread-safe. */
     String mode() {
         return mode;
     }

@@ -10,12 +10,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices data that was copied from a member on another host: the members stored with it have this server where it is not, and the
- * configuration has it here. Going by the stored ones it could reach no member, or the ensemble it was copied from, and would write them into
- * its configuration.
+ * Detects data that was copied from a member on another host: the stored membership places this server on a different
+ * host, while the configuration places it on this one. With the stored membership, the server would reach either no
+ * member or the original ensemble, and would write that membership into its configuration.
  *
- * <p>A reconfiguration may have moved this server as well, and a configuration that cannot be written does not say so. Then at least one host
- * is the same in both lists, by its name or by its address.
+ * <p>A reconfiguration may also have moved this server, which a read-only configuration does not reflect. In that case
+ * the two memberships have at least one host in common, by name or by address.
  */
 final class CopiedData {
     private final long serverId;
@@ -32,11 +32,11 @@ final class CopiedData {
     }
 
     /**
-     * Compares where this server is by both lists.
+     * Compares this server's location in the stored and the configured membership.
      *
-     * @param settings name this server, and the members as the configuration has them
-     * @param hosts what this machine knows of names
-     * @return what is wrong and what to do, {@code null} when nothing is
+     * @param settings this server's id and the configured membership
+     * @param hosts resolves host names
+     * @return a message with the problem and the remedy, or {@code null} if the data is not a copy
      */
     static @Nullable String problem(MemberSettings settings, Membership stored, Hosts hosts) {
         Membership configured = settings.configured();
@@ -79,7 +79,7 @@ final class CopiedData {
                 .anyMatch(same -> same.host().equals(address.host())));
     }
 
-    /** The addresses of a member; none when its names are unknown. */
+    /** Resolves the addresses of a member. Unknown host names are skipped. */
     private Set<InetAddress> addresses(Member member) {
         Set<InetAddress> addresses = new HashSet<>();
         for (Member.Address address : member.addresses()) {
@@ -88,7 +88,7 @@ final class CopiedData {
         return addresses;
     }
 
-    /** The members with their hosts, for people. */
+    /** Formats the members and their addresses for a message. */
     static String hosts(Membership members) {
         List<String> hosts = new ArrayList<>();
         for (Member member : members.members().values()) {

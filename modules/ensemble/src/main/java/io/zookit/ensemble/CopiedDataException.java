@@ -1,6 +1,6 @@
 package io.zookit.ensemble;
 
-/** The data of this server was copied from another host. The message says what to do. */
+/** Thrown when this server's data was copied from another host. The message explains the remedy. */
 public final class CopiedDataException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of an ensemble: the consensus core with the storage, the links and the replica that it works on. What the replica calls, on any
- * thread, becomes an event of the loop; what links report, they report on the loop.
+ * A member of an ensemble: connects the Zab node to the storage, the links and the replica. The replica may call it on
+ * any thread, and those calls become events of the event loop. The links report their events on the event loop.
  */
 public final class EnsembleMember implements EnsembleConsensus {
     private final MemberSettings settings;
@@ -27,10 +27,10 @@ public final class EnsembleMember implements EnsembleConsensus {
     private final LatestStanding standing;
     private final MemberChanges changes;
     private volatile @Nullable Running running;
-    /** When the round of the loop began: near enough for what is measured. */
+    /** The start time of the current event loop cycle, which is precise enough for metrics. */
     private long roundMillis;
 
-    /** What exists from the start on. */
+    /** The components that exist once the member has started. */
     private record Running(
             ZabNode node,
             EnsembleReplica replica,
@@ -41,9 +41,9 @@ public final class EnsembleMember implements EnsembleConsensus {
             EnsembleTimes times) {}
 
     /**
-     * A member that has not begun.
+     * Creates a member that is not started yet.
      *
-     * @param standing is told where the ensemble stands
+     * @param standing receives the ensemble status
      */
     public EnsembleMember(MemberSettings settings, MemberParts parts, LatestStanding standing) {
         this.settings = settings;
@@ -53,9 +53,9 @@ public final class EnsembleMember implements EnsembleConsensus {
     }
 
     /**
-     * Begins with what is stored. The first event of the core is given to the loop.
+     * Loads the stored state and schedules the start of the node on the event loop.
      *
-     * @throws CopiedDataException when the data is that of another host
+     * @throws CopiedDataException if the data was copied from another host
      */
     @Override
     public void start(Replica server, long lastZxid) {
@@ -107,7 +107,7 @@ public final class EnsembleMember implements EnsembleConsensus {
                 : new StoredMembership.Recovered(settings.configured(), null);
     }
 
-    /** What the vote of this server is worth if it has no data. */
+    /** Returns the voting policy for the case that this server has no data. */
     private EmptyVote emptyVote() {
         if (parts.missingData().isExpected()) {
             return EmptyVote.ALWAYS;
@@ -115,9 +115,9 @@ public final class EnsembleMember implements EnsembleConsensus {
         return settings.autocreate() ? EmptyVote.AMONG_EMPTY : EmptyVote.NEVER;
     }
 
-    // ---- on the loop: what links report, and time
+    // ---- link events and time; called on the event loop
 
-    /** Tells the core something. Nothing is heard before the start. */
+    /** Passes an event to the node. Ignored before the member has started. */
     public void tell(Consumer<ZabNode> event) {
         Running now = running;
         if (now != null) {
@@ -126,9 +126,9 @@ public final class EnsembleMember implements EnsembleConsensus {
     }
 
     /**
-     * A packet has come over a link between quorum ports.
+     * Handles a packet received on a quorum link.
      *
-     * @param waiting packets that are still to go the other way
+     * @param waiting the number of packets queued for sending on that link
      */
     public void received(long link, QuorumMessage message, int waiting) {
         Running now = running;
@@ -138,7 +138,7 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
     }
 
-    /** A link between quorum ports is gone, or did not come to be. */
+    /** Handles a quorum link that was closed or could not be established. */
     public void linkDown(long link) {
         Running now = running;
         if (now != null) {
@@ -147,25 +147,28 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
     }
 
-    /** Whether packets that were handed over wait, because the log is cut or replaced, or has no room. */
+    /**
+     * Returns whether received packets are being buffered because the log is being truncated or replaced, or its queue
+     * is full.
+     */
     public boolean keepsReceived() {
         Running now = running;
         return now != null && (now.node().keepsReceived() || now.bridge().isHeldUp());
     }
 
-    /** Whether nothing was given to the log after a transaction. */
+    /** Returns whether a zxid is the last one appended to the log. */
     public boolean isNewest(long zxid) {
         Running now = running;
         return now != null && now.node().lastZxid() == zxid;
     }
 
-    /** Time has passed, perhaps. To be told before other events. */
+    /** Advances the time. Call before the other events of a cycle. */
     public void tick(long nowMillis) {
         roundMillis = nowMillis;
         tell(node -> node.tick(nowMillis));
     }
 
-    /** All events that there were have been handled. */
+    /** Ends an event loop cycle, after all its events have been handled. */
     public void endRound() {
         Running now = running;
         if (now != null) {
@@ -175,7 +178,7 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
     }
 
-    /** The round is over, and the loop may be at the next one already: the replica can go on with what the round has left to it. */
+    /** Lets the replica process the results of a finished cycle. The event loop may already be running the next one. */
     public void released() {
         Running now = running;
         if (now != null) {
@@ -183,25 +186,25 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
     }
 
-    /** When {@link #tick} is next needed; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineMillis() {
         Running now = running;
         if (now == null) {
             return Long.MAX_VALUE;
         }
         long next = now.node().nextDeadlineMillis();
-        // The log thread does not tell when it has made room.
+        // Poll, because the log thread does not signal when its queue has capacity again.
         return now.bridge().isHeldUp() ? Math.min(next, parts.clock().monotonicMillis() + 1) : next;
     }
 
-    // ---- any thread
+    // ---- thread-safe methods
 
-    /** Tells the core something when its turn comes. */
+    /** Queues an event for the node on the event loop. */
     public void submit(Consumer<ZabNode> event) {
         parts.loop().execute(() -> tell(event));
     }
 
-    /** The loop has ended by a bug: nothing is promised any more. */
+    /** Stops the replica because the event loop has died from an unexpected exception. */
     public void broken(Throwable bug) {
         Running now = running;
         if (now != null) {
@@ -221,7 +224,7 @@ public final class EnsembleMember implements EnsembleConsensus {
         });
     }
 
-    /** The same for what the replica asks for in one of its rounds. */
+    /** Like {@link #submit}, for a call that the replica makes during one of its own cycles. */
     private void request(Consumer<ZabNode> event) {
         parts.requests().execute(() -> tell(event));
     }
@@ -327,9 +330,9 @@ public final class EnsembleMember implements EnsembleConsensus {
         return now == null ? "looking" : now.carrier().mode();
     }
 
-    /** It ends with its loop. */
+    /** Does nothing; the member stops when its event loop does. */
     @Override
     public void close() {
-        // The loop and the links belong to the caller.
+        // The caller owns the event loop and the links.
     }
 }

@@ -7,15 +7,18 @@ import io.zookit.zab.ZabNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Measures what only the consensus sees, for monitoring: elections, the way into an ensemble, and how fast each learner is. On the loop. */
+/**
+ * Records the metrics that only the consensus can measure: election time, synchronization time, and each learner's
+ * latency and queue size. Not thread-safe; used only by the event loop.
+ */
 final class EnsembleTimes {
-    /** Proposals whose time is known; a learner that is further behind is not measured. */
+    /** The number of proposals whose send time is kept. A learner that is further behind is not measured. */
     private static final int PROPOSALS = 1 << 12;
 
     private final EnsembleReplica replica;
     private final long[] zxids = new long[PROPOSALS];
     private final long[] proposedMillis = new long[PROPOSALS];
-    /** The numbers of the servers behind the links. */
+    /** The server ids of the followers, by link id. */
     private final Map<Long, String> learners = new HashMap<>();
 
     private Phase phase = Phase.ELECTION;
@@ -26,7 +29,7 @@ final class EnsembleTimes {
         this.phaseMillis = nowMillis;
     }
 
-    /** The node has done something, and may have got on. */
+    /** Records the duration of a phase if the node has left it. */
     void look(ZabNode node, long nowMillis) {
         Phase next = node.phase();
         if (next == phase) {
@@ -47,7 +50,7 @@ final class EnsembleTimes {
         phase = next;
     }
 
-    /** A transaction of this server goes to its learners. */
+    /** Records when a transaction is proposed. */
     void proposed(long zxid, long nowMillis) {
         int place = (int) zxid & (PROPOSALS - 1);
         zxids[place] = zxid;
@@ -55,9 +58,9 @@ final class EnsembleTimes {
     }
 
     /**
-     * A message has come over a link.
+     * Updates the metrics for a received message.
      *
-     * @param waiting messages that are still to go the other way
+     * @param waiting the number of messages queued for sending on the link
      */
     void received(long link, QuorumMessage message, int waiting, long nowMillis) {
         if (message instanceof QuorumMessage.Ack ack) {
@@ -68,7 +71,7 @@ final class EnsembleTimes {
             }
         } else if (message instanceof QuorumMessage.FollowerInfo follower) {
             String server = Long.toString(follower.info().serverId());
-            // A link that this server has closed itself is not told of as down.
+            // Remove the server's earlier link: no link-down event arrives for a link that was closed locally.
             learners.values().remove(server);
             learners.put(link, server);
         } else if (message instanceof QuorumMessage.Pong && learners.containsKey(link)) {
@@ -76,7 +79,7 @@ final class EnsembleTimes {
         }
     }
 
-    /** A link has ended. */
+    /** Forgets a closed link. */
     void down(long link) {
         learners.remove(link);
     }

@@ -3,11 +3,11 @@ package io.zookit.ensemble;
 import java.net.InetAddress;
 import java.util.Set;
 
-/** What this machine knows of host names and addresses. */
+/** Resolves host names and identifies the addresses of this machine. */
 public interface Hosts {
-    /** The addresses behind a name; none when it is unknown. */
+    /** Returns the addresses of a host, or an empty set if it cannot be resolved. */
     Set<InetAddress> addresses(String host);
 
-    /** Whether an address is one of this machine. */
+    /** Returns whether an address belongs to this machine. */
     boolean isHere(InetAddress address);
 }

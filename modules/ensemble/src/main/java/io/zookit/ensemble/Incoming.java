@@ -3,23 +3,31 @@ package io.zookit.ensemble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Takes what follows a SNAP packet, as it arrives. Used by the reader of its link, one call after the other. */
+/**
+ * Consumes the snapshot stream that follows a SNAP packet, as it arrives. Not thread-safe; called sequentially by the
+ * link's reader.
+ */
 public interface Incoming {
     /**
-     * Takes what has arrived. What is left of it is the beginning of something longer, and is offered again with more.
+     * Consumes the received bytes. Bytes left in the buffer are an incomplete record and are passed again when more
+     * have arrived.
      *
-     * @return whether that was all; {@link #end} follows once {@link TransferLink#proceed} was called
-     * @throws IOException when it cannot be taken; the link is closed then
+     * @return whether the stream is complete; {@link #end} then follows once {@link TransferLink#proceed} has been
+     *     called
+     * @throws IOException if the data cannot be accepted; the link is then closed
      */
     boolean take(ByteBuffer arrived) throws IOException;
 
     /**
-     * Makes durable what was taken. Packets follow on the link.
+     * Makes the received data durable. Afterwards the link carries packets again.
      *
-     * @throws IOException when that cannot be done; the link is closed then
+     * @throws IOException if that fails; the link is then closed
      */
     void end() throws IOException;
 
-    /** The link has ended before {@link #end} has returned. Called once, also where {@link #take} or {@link #end} has thrown. */
+    /**
+     * Called once if the link closes before {@link #end} has returned, including when {@link #take} or {@link #end} has
+     * thrown.
+     */
     void abandoned();
 }

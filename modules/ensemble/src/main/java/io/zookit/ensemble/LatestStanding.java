@@ -5,18 +5,20 @@ import io.zookit.zab.Standing;
 import io.zookit.zab.ZabNode;
 import java.util.Collections;
 
-/** Where the ensemble stands, by the newest that is known here. Told by the loop, asked by any thread. */
+/** Publishes the latest known ensemble status. Updated by the event loop; may be read by any thread. */
 public final class LatestStanding {
     private volatile Standing standing;
 
     /**
-     * @param configured what is known before the start
+     * Creates the holder.
+     *
+     * @param configured the membership to report until the node has started
      */
     public LatestStanding(Membership configured) {
         standing = new Standing(configured, null, Collections.emptySortedSet());
     }
 
-    /** What is known. */
+    /** Returns the latest status. */
     public Standing now() {
         return standing;
     }

@@ -9,11 +9,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a part of the log to a learner: each transaction as PROPOSAL and COMMIT. What the learner cannot know to be committed yet it keeps in memory,
- * so the core is told whenever as much has been sent as a learner may keep.
+ * Streams a range of the log to a learner, each transaction as PROPOSAL and COMMIT. A learner buffers in memory what it
+ * does not yet know to be committed, so the node is notified each time the bytes sent exceed that buffer's limit.
  */
 final class LogSending implements Outgoing {
-    /** As much as may be on its way to a learner that serves. */
+    /** The buffer limit; equal to the limit on unconfirmed bytes for a serving learner. */
     static final long KEPT_BYTES_MAX = 64 << 20;
 
     private final TransactionLog log;
@@ -26,9 +26,11 @@ final class LogSending implements Outgoing {
     private @Nullable LogReader reader;
 
     /**
-     * @param link the learner's
-     * @param afterZxid what the learner has
-     * @param throughZxid the last transaction to send
+     * Creates the transfer.
+     *
+     * @param link the learner's link id
+     * @param afterZxid the last zxid that the learner has
+     * @param throughZxid the last zxid to send
      */
     LogSending(
             TransactionLog log,
@@ -54,7 +56,7 @@ final class LogSending implements Outgoing {
         }
         QuorumMessage.Proposal next = next();
         if (next == null) {
-            // It has been purged meanwhile: the learner comes again, and the core knows better by then.
+            // The record was purged during the transfer. Report the log's new start before the learner reconnects.
             long after = history.afterZxid();
             bridge.report(node -> node.purged(after));
             throw new IOException("the log does not hold what follows " + Zxid.text(previous) + " any more");
@@ -70,7 +72,7 @@ final class LogSending implements Outgoing {
         return true;
     }
 
-    /** The transaction that directly follows the one before; {@code null} when it is not there. */
+    /** Returns the direct successor of the previous transaction, or {@code null} if the log does not have it. */
     private QuorumMessage.@Nullable Proposal next() throws IOException {
         try {
             LogReader from = reader;

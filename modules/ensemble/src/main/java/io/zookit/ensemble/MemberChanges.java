@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers what a client's request for other members comes to: on the thread of the replica's owner, from what the loop has last said
- * about the ensemble and from what the owner itself has proposed since.
+ * Validates reconfiguration requests on the state thread. It uses the status that the event loop last published, and
+ * the changes that the state thread has proposed since.
  */
 final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
@@ -21,7 +21,7 @@ final class MemberChanges {
     private final int votersMin;
     private final LatestStanding standing;
 
-    /** The zxid of the newest change that was proposed here, 0 for none. Used by the owner only, one thread at a time. */
+    /** The zxid of the last reconfiguration proposed here, or 0. Used only by the state thread. */
     private long proposed;
 
     MemberChanges(MemberSettings settings, LatestStanding standing) {
@@ -30,14 +30,16 @@ final class MemberChanges {
         this.standing = standing;
     }
 
-    /** By the owner, of every transaction it proposes. */
+    /** Records a proposal if it is a reconfiguration. The state thread calls this for every proposal. */
     void proposes(long zxid, byte[] record) {
         if (Membership.isBroughtBy(record)) {
             proposed = zxid;
         }
     }
 
-    /** By the owner. A refusal is told in the log as well: the client only learns its code. */
+    /**
+     * Validates a request, on the state thread. A rejection is logged, because the client receives only an error code.
+     */
     MembershipAnswer answer(MembershipRequest request, long zxid) {
         MembershipAnswer answer = checked(request, zxid);
         if (answer instanceof MembershipAnswer.Refused refused) {

@@ -5,30 +5,30 @@ import io.zookit.wire.QuorumMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of a member with other servers, as {@link io.zookit.zab.ZabEffects} speaks of them. Called on the loop; what happens to links is
- * told to {@link EnsembleMember}.
+ * A member's connections to other servers, as required by {@link io.zookit.zab.ZabEffects}. Called on the event loop.
+ * Link events are reported to {@link EnsembleMember}.
  */
 public interface MemberLinks {
-    /** Sends a vote, if there is a link between the election ports. */
+    /** Sends a vote if there is an election link to the server. */
     void sendVote(long serverId, ElectionNotification vote);
 
-    /** Sees to a link between the election ports. */
+    /** Opens an election link to the server, or replaces a dead one. */
     void connectElection(long serverId);
 
-    /** Dials the quorum port of a leader. */
+    /** Connects to a leader's quorum port. */
     void connectLeader(long link, long serverId);
 
-    /** Sends a packet, if the link is there. */
+    /** Sends a packet if the link is open. */
     void send(long link, QuorumMessage message);
 
     /**
-     * Closes a link between quorum ports, or gives up dialing it.
+     * Closes a quorum link, or cancels the attempt to connect it.
      *
-     * @param reason why, for the log
+     * @param reason the reason to log
      */
     void close(long link, String reason);
 
-    /** A link for something long; {@code null} when it is gone. */
+    /** Returns a link's interface for bulk transfers, or {@code null} if the link is closed. */
     @Nullable
     TransferLink transfer(long link);
 }

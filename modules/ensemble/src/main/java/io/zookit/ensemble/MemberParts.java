@@ -5,16 +5,17 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * What a member needs of the world around it.
+ * The dependencies of an ensemble member.
  *
- * @param links to the other servers
- * @param loop runs one event after the other, in the order in which any thread has given them; it owns the member
- * @param requests the same for what the replica asks for in its rounds; it may run that only when the replica says that the round has ended
- * @param clock the time
- * @param random all chance
- * @param hosts what is known of host names
- * @param missingData how the member and its operator speak about data that is missing
- * @param listener hears of other members
+ * @param links the connections to the other servers
+ * @param loop the event loop, which owns the member; runs tasks from any thread sequentially, in submission order
+ * @param requests like {@code loop}, for the calls that the replica makes during its cycles; it may defer them until
+ *     the replica signals the end of the cycle
+ * @param clock the source of time
+ * @param random the only source of randomness
+ * @param hosts resolves host names
+ * @param missingData the operator interface for missing data
+ * @param listener is notified of membership changes
  */
 public record MemberParts(
         MemberLinks links,

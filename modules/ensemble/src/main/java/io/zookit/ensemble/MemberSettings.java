@@ -4,13 +4,14 @@ import io.zookit.zab.Membership;
 import io.zookit.zab.ZabSettings;
 
 /**
- * What the configuration says about a member.
+ * The configuration of an ensemble member.
  *
- * @param zab the numbers of the core, this server's id among them
- * @param configured the ensemble, as the configuration has it
- * @param listensEverywhere whether the server takes links on every address, so that its own need not be one of this host
- * @param standaloneEnabled whether an ensemble may not shrink below two voters
- * @param autocreate whether a server without data votes as long as no other has data
+ * @param zab the settings of the Zab node, including this server's id
+ * @param configured the membership in the configuration
+ * @param listensEverywhere whether the server listens on all addresses, so that its configured address need not belong
+ *     to this host
+ * @param standaloneEnabled whether the ensemble must keep at least two voters
+ * @param autocreate whether a server without data votes as long as no other server has data
  */
 public record MemberSettings(
         ZabSettings zab,

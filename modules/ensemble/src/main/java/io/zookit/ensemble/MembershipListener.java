@@ -2,14 +2,14 @@ package io.zookit.ensemble;
 
 import io.zookit.zab.Membership;
 
-/** Hears which servers belong to the ensemble. */
+/** Receives membership changes. */
 public interface MembershipListener {
-    /** The members are others from now on. On the loop. */
+    /** Called on the event loop when a new membership becomes active. */
     void changed(Membership before, Membership next);
 
     /**
-     * Members that the configuration does not name are stored with the data: the configuration may follow. On the log thread, or before it
-     * runs.
+     * Called when a membership that is not in the configuration has been stored with the data, so that the
+     * configuration can be updated. Runs on the log thread, or before that thread starts.
      */
     void stored(Membership members);
 }

@@ -1,30 +1,30 @@
 package io.zookit.ensemble;
 
 /**
- * How a member and its operator speak about data that is missing: a server without data may be new, or may have lost everything. Or other
- * servers lack data that this one has.
+ * The operator interface for missing data. A server without data may be new or may have lost everything, which only the
+ * operator can know. It also reports when other servers lack data that this one has.
  */
 public interface MissingData {
-    /** Whether the operator has said that nothing was lost where this server has no data. */
+    /** Returns whether the operator has confirmed that this server may start without data, because none was lost. */
     boolean isExpected();
 
-    /** This server has what the ensemble has: what the operator has said is over. */
+    /** Called when this server is synchronized with the ensemble, which ends the operator's confirmation. */
     void isOver();
 
     /**
-     * This server does not vote, because it lacks data.
+     * Reports that this server does not vote because it lacks data.
      *
-     * @param serverId a server that has some
+     * @param serverId a server that has data
      */
     void abstains(long serverId);
 
-    /** This server was given a part of the data, and waits for a member that has all of it. */
+    /** Reports that this server has only part of the data and is waiting for a member that has all of it. */
     void awaitsRest();
 
     /**
-     * This server waits, because others lack its data.
+     * Reports that this server is waiting because other servers lack its data.
      *
-     * @param reason a sentence without its full stop
+     * @param reason an explanatory sentence without a final period
      */
     void isElsewhere(String reason);
 }

@@ -2,17 +2,20 @@ package io.zookit.ensemble;
 
 import java.io.IOException;
 
-/** Something long that is sent, written piece by piece as it is read from the storage. Used by the writer of its link alone. */
+/**
+ * A bulk transfer that is written in chunks as it is read from the storage. Not thread-safe; used only by the link's
+ * writer.
+ */
 public interface Outgoing extends AutoCloseable {
     /**
-     * Writes the next piece.
+     * Writes the next chunk.
      *
-     * @return whether there is more
-     * @throws IOException when it cannot go on; the link is closed then
+     * @return whether more chunks follow
+     * @throws IOException if the transfer cannot continue; the link is then closed
      */
     boolean writeNext(TransferOutput out) throws IOException;
 
-    /** Nothing more is written. */
+    /** Releases the transfer's resources. Nothing is written afterwards. */
     @Override
     void close();
 }

@@ -21,21 +21,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the state that follows a SNAP packet, as {@link SnapshotStream} writes it, piece by piece as it arrives. The stream of another server
- * may hold the effects of some later transactions as well; they follow once more and change nothing then.
+ * Incrementally parses the snapshot stream that follows a SNAP packet, in the format of {@link SnapshotStream}. A
+ * snapshot from another server may be fuzzy, that is, contain the effects of some later transactions. Those are sent
+ * again afterwards, and replaying them changes nothing.
  *
- * <p>It may even lack an ACL list that came into use while it was written: Apache's server writes the lists first and the znodes
- * later. No client may use such a znode until the transaction that gave it the list follows.
+ * <p>The stream may even lack an ACL list that came into use while it was being written, because Apache ZooKeeper
+ * writes the lists before the znodes. No client may access such a znode until the transaction that set its ACL arrives.
  */
 final class SnapshotIntake {
-    /** The most bytes of one part: more than a znode can have. */
+    /** The maximum length of one field, which is more than a znode can hold. */
     private static final int PART_BYTES_MAX = 64 << 20;
 
     private static final int STAT_BYTES = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotIntake.class);
 
-    /** What comes next. */
+    /** The kind of record that is expected next. */
     private enum Part {
         SESSION_COUNT,
         SESSION,
@@ -48,7 +49,7 @@ final class SnapshotIntake {
 
     private final Map<Long, List<Acl>> lists = new HashMap<>();
     private Part part = Part.SESSION_COUNT;
-    /** How many of the present part are still to come. */
+    /** The number of remaining records of the current kind. */
     private int left;
 
     private @Nullable Membership members;
@@ -57,18 +58,18 @@ final class SnapshotIntake {
         lists.put(SnapshotStream.OPEN, Acl.OPEN_UNSAFE);
     }
 
-    /** The members the ensemble had by this state, {@code null} when it does not say. Known at the end. */
+    /** Returns the membership in the snapshot, or {@code null} if it has none. Valid once the stream is complete. */
     @Nullable
     Membership members() {
         return members;
     }
 
     /**
-     * Reads what has arrived, as far as it is whole. The position stands after it.
+     * Parses all complete records and leaves the position after the last one.
      *
-     * @param sink gets sessions and znodes, but no end: nothing is durable before the caller says so
-     * @return whether the last word has come
-     * @throws WireFormatException when it is no such stream
+     * @param sink receives the sessions and znodes but is not ended; the caller decides when they become durable
+     * @return whether the closing signature has arrived
+     * @throws WireFormatException if the stream is malformed
      */
     boolean take(ByteBuffer arrived, SnapshotSink sink) {
         while (part != Part.NOTHING) {
@@ -85,7 +86,7 @@ final class SnapshotIntake {
         return true;
     }
 
-    /** Reads one part. Changes nothing when a part of it is missing. */
+    /** Parses one record. If it is incomplete, the parser's state is unchanged. */
     private Consumer<SnapshotSink> next(ByteBuffer in) {
         return switch (part) {
             case SESSION_COUNT -> begin(count(in, "sessions"), Part.SESSION, Part.LIST_COUNT);
@@ -161,7 +162,7 @@ final class SnapshotIntake {
         return acl;
     }
 
-    /** Only a superuser writes this znode by hand; what is no list of members there says nothing of them. */
+    /** Parses the config znode. Only a superuser can write it directly; invalid content is ignored. */
     private static @Nullable Membership membersIn(byte[] data) {
         try {
             return data.length == 0 ? null : Membership.parse(data);
@@ -209,7 +210,7 @@ final class SnapshotIntake {
         return length <= 0 ? "" : new String(bytes(in, length), StandardCharsets.UTF_8);
     }
 
-    /** Memory is taken for what has arrived, not for what is announced. */
+    /** Allocates only once the bytes have arrived, never for a length that is merely announced. */
     private static byte[] bytes(ByteBuffer in, int length) {
         if (in.remaining() < length) {
             throw new BufferUnderflowException();

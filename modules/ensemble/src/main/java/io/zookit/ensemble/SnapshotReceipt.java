@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes a leader's snapshot into the storage: durable when {@link #end} has returned, or nothing has changed. */
+/**
+ * Writes a leader's snapshot to the storage. It is durable when {@link #end} returns; otherwise the storage is
+ * unchanged.
+ */
 final class SnapshotReceipt implements Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceipt.class);
 
@@ -29,8 +32,10 @@ final class SnapshotReceipt implements Incoming {
     private boolean storageFailed;
 
     /**
-     * @param link the leader's
-     * @param zxid the state it holds is at least the one after this transaction
+     * Creates the receiver.
+     *
+     * @param link the link to the leader
+     * @param zxid the snapshot contains at least all transactions up to this zxid
      */
     SnapshotReceipt(Storage storage, StoredHistory history, StorageBridge bridge, TransferLink link, long zxid) {
         this.storage = storage;
@@ -77,13 +82,13 @@ final class SnapshotReceipt implements Incoming {
 
     private void requireData(WrittenZnodes written) throws IOException {
         if (!written.found() && history.hasWrittenZnodes()) {
-            // The leader has lost its data and does not know the rule of the commit floor.
+            // The leader has lost its data and does not implement the commit floor.
             bridge.report(ZabNode::snapshotWithoutData);
             throw new IOException("no client has ever written to it, and this server has data that clients wrote");
         }
     }
 
-    /** The members that the snapshot names are stored before the snapshot is durable: a crash may come between the two. */
+    /** Stores the snapshot's membership before the snapshot becomes durable, because a crash may occur in between. */
     private void settleMembers() {
         Membership members = intake.members();
         if (members == null) {

@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a snapshot to a learner: a SNAP packet and the state. */
+/** Sends a snapshot to a learner: a SNAP packet followed by the state. */
 final class SnapshotSending implements Outgoing {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSending.class);
 
@@ -21,9 +21,11 @@ final class SnapshotSending implements Outgoing {
     private boolean written;
 
     /**
-     * @param link the learner's
-     * @param zxid one of the stored snapshots; 0 for the state before the first transaction
-     * @param damaged is told on the loop when that snapshot cannot be read
+     * Creates the transfer.
+     *
+     * @param link the learner's link id
+     * @param zxid the zxid of a stored snapshot, or 0 for the initial state
+     * @param damaged is called on the event loop if the snapshot cannot be read
      */
     SnapshotSending(SnapshotStore snapshots, StorageBridge bridge, long link, long zxid, LongConsumer damaged) {
         this.snapshots = snapshots;
@@ -33,7 +35,7 @@ final class SnapshotSending implements Outgoing {
         this.damaged = damaged;
     }
 
-    /** Writes everything, and reports it once that has left. */
+    /** Writes the whole snapshot in the first call, and reports its completion in the second. */
     @Override
     public boolean writeNext(TransferOutput out) throws IOException {
         if (written) {
@@ -49,7 +51,7 @@ final class SnapshotSending implements Outgoing {
                 stream.write(snapshots, zxid);
             }
         } catch (StorageException e) {
-            // Damaged, or on a part of the disk that cannot be read: the next try would end the same way.
+            // The snapshot is corrupt or on an unreadable part of the disk, so a retry would fail too.
             LOG.error(
                     "the snapshot of {} cannot be sent, and another one is taken: {}", Zxid.text(zxid), e.getMessage());
             bridge.report(node -> damaged.accept(zxid));
@@ -61,6 +63,6 @@ final class SnapshotSending implements Outgoing {
 
     @Override
     public void close() {
-        // Nothing is open between two calls.
+        // No resource stays open between calls.
     }
 }

@@ -15,17 +15,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the state as it follows a SNAP packet (quorum protocol): sessions, ACL lists by number, znodes with parents before
- * children, {@code "/"}, and a word that says it was everything. A stored snapshot is read twice, because the lists come first.
+ * Writes the snapshot stream that follows a SNAP packet: sessions, numbered ACL lists, znodes with parents before
+ * children, the terminator {@code "/"}, and a signature. A stored snapshot is read twice, because the ACL lists come
+ * first.
  */
 public final class SnapshotStream {
-    /** The last word of the stream. */
+    /** The signature that ends the stream. */
     static final String SIGNATURE = "BenWasHere";
 
-    /** The end of the znodes; the root itself is called by the empty path. */
+    /** The terminator of the znodes. The root itself is written with an empty path. */
     static final String END = "/";
 
-    /** The number of the list that lets every client do everything. */
+    /** The number of the open ACL, which grants all permissions to everyone. */
     static final long OPEN = -1;
 
     private static final PersistedStat NEVER_CHANGED = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
@@ -36,7 +37,9 @@ public final class SnapshotStream {
     private final Map<List<Acl>, Long> numbers = new LinkedHashMap<>();
 
     /**
-     * @param out gets the stream
+     * Creates a writer.
+     *
+     * @param out the destination of the stream
      */
     public SnapshotStream(TransferOutput out) {
         this.out = out;
@@ -56,7 +59,7 @@ public final class SnapshotStream {
         writeEnd();
     }
 
-    /** Writes the state every server begins with: what a log that reaches back to the first transaction stands on. */
+    /** Writes the initial state of every server, on which a log that starts at the first transaction is replayed. */
     void writeInitial() throws IOException {
         number(Acl.READ_UNSAFE);
         writeHeads(List.of());
@@ -119,7 +122,7 @@ public final class SnapshotStream {
         out.flush();
     }
 
-    /** The first reading: what comes before the znodes. */
+    /** The first pass, which collects the sessions and ACL lists. */
     private final class Heads implements SnapshotSink {
         private final List<Session> sessions = new ArrayList<>();
 
@@ -135,15 +138,15 @@ public final class SnapshotStream {
 
         @Override
         public void end(@Nullable Long digest) {
-            // The stream has no room for it.
+            // The stream format has no digest.
         }
     }
 
-    /** The second reading: the znodes. */
+    /** The second pass, which writes the znodes. */
     private final class Nodes implements SnapshotSink {
         @Override
         public void session(long id, int timeoutMillis) {
-            // Written already.
+            // Already written after the first pass.
         }
 
         @Override
@@ -157,7 +160,7 @@ public final class SnapshotStream {
 
         @Override
         public void end(@Nullable Long digest) {
-            // The stream has an end of its own.
+            // The stream has its own terminator.
         }
     }
 }

@@ -10,7 +10,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Begins the long transfers: a part of the log or a snapshot to a learner, and a snapshot from a leader. Owned by the loop. */
+/**
+ * Starts bulk transfers: a log range or a snapshot to a learner, and a snapshot from the leader. Not thread-safe; used
+ * only by the event loop.
+ */
 final class StateTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(StateTransfer.class);
 
@@ -20,10 +23,10 @@ final class StateTransfer {
     private final StorageBridge bridge;
     private final MemberLinks links;
 
-    /** Learners that wait for a snapshot to be taken, and how new it has to be. */
+    /** The lowest acceptable snapshot zxid of each learner that is waiting for a new snapshot, by link id. */
     private final Map<Long, Long> waiting = new LinkedHashMap<>();
 
-    /** The newest snapshot, when a learner could not be sent it. */
+    /** The zxid of the newest snapshot if it could not be read for sending, otherwise 0. */
     private long damagedZxid;
 
     StateTransfer(EnsembleReplica replica, StoredHistory history, StorageBridge bridge, MemberLinks links) {
@@ -55,7 +58,7 @@ final class StateTransfer {
             LOG.info("sending the snapshot of {} to {}", Zxid.text(newest), link.peer());
             link.send(new SnapshotSending(storage.snapshots(), bridge, name, newest, zxid -> damagedZxid = zxid));
         } else if (atLeastZxid == 0) {
-            // There is no snapshot at all: the log reaches back to the beginning, and follows.
+            // There is no snapshot, so the log is complete. Send the initial state; the log follows.
             link.send(new SnapshotSending(storage.snapshots(), bridge, name, 0, zxid -> {}));
         } else {
             takeSnapshot(name, atLeastZxid);
@@ -67,7 +70,7 @@ final class StateTransfer {
         replica.takeSnapshot(atLeastZxid);
     }
 
-    /** The replica has taken a snapshot. */
+    /** Resumes the waiting transfers after the replica has taken a snapshot. */
     void snapshotTaken() {
         damagedZxid = 0;
         Map<Long, Long> learners = new LinkedHashMap<>(waiting);
@@ -75,7 +78,10 @@ final class StateTransfer {
         learners.forEach(this::sendSnapshot);
     }
 
-    /** Learners wait for the snapshot of a leader, also of one that begins to lead only when it has brought them up to date. */
+    /**
+     * Drops the waiting learners unless this server is now leading. A leader may have waiting learners before it starts
+     * to serve.
+     */
     void roleChanged(Role role) {
         if (role != Role.LEADING) {
             waiting.clear();

@@ -9,8 +9,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Carries out what the core wants of the storage, in the order in which it was asked for: everything is appended by the log thread,
- * or done on it after what was appended before. Its reports go back to the loop. Owned by the loop.
+ * Executes the Zab node's storage effects in the order in which they were requested. The log thread performs the
+ * appends, and runs every other operation after the appends that precede it. Completions are reported on the event
+ * loop. Used only by the event loop, unless a method states otherwise.
  */
 final class StorageBridge {
     private final EnsembleReplica replica;
@@ -19,14 +20,18 @@ final class StorageBridge {
     private final Executor loop;
     private final Consumer<Consumer<ZabNode>> toNode;
 
-    /** What the log has no room for: the loop goes on with links and time while a disk hangs. */
+    /**
+     * Operations that do not fit in the log queue. They wait here so that a stalled disk does not block the event loop.
+     */
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
 
-    /** What is told to the node once the replica's state has been built anew. */
+    /** The event for the node once the replica has rebuilt its state. */
     private Consumer<ZabNode> afterReload = ZabNode::stateReloaded;
 
     /**
-     * @param toNode hands an event to the node; called on the loop
+     * Creates the bridge.
+     *
+     * @param toNode passes an event to the node; called on the event loop
      */
     StorageBridge(EnsembleReplica replica, StoredHistory history, Executor loop, Consumer<Consumer<ZabNode>> toNode) {
         this.replica = replica;
@@ -48,19 +53,22 @@ final class StorageBridge {
         return waiting.isEmpty() && replica.hasLogRoom();
     }
 
-    /** Whether something waits for room in the log. Links are to read no more then than they have memory for. */
+    /**
+     * Returns whether operations are waiting for capacity in the log queue. The links must then limit how much they
+     * read.
+     */
     boolean isHeldUp() {
         return !waiting.isEmpty();
     }
 
-    /** Hands over what waits, as far as there is room. */
+    /** Submits as many waiting operations as fit in the log queue. */
     void proceed() {
         while (isHeldUp() && replica.hasLogRoom()) {
             waiting.remove().run();
         }
     }
 
-    /** Everything up to a zxid is durable. Called on the log thread. */
+    /** Reports that the log is durable up to a zxid. Called on the log thread. */
     void logged(long zxid) {
         report(node -> node.appended(zxid));
     }
@@ -83,7 +91,7 @@ final class StorageBridge {
         onLogThread(() -> history.saveCommitted(zxid, origin));
     }
 
-    /** Changes something beside the log, after what was appended before. */
+    /** Runs a storage update on the log thread, after all earlier appends. */
     void store(Runnable work) {
         onLogThread(work);
     }
@@ -107,15 +115,15 @@ final class StorageBridge {
         replica.reload();
     }
 
-    /** The replica has built its state anew. On the loop. */
+    /** Notifies the node that the replica has rebuilt its state. Called on the event loop. */
     void stateReloaded() {
         toNode.accept(afterReload);
     }
 
     /**
-     * Puts the leader's snapshot, which is durable, in the place of the log, and has the state built from it. A crash before the log
-     * is empty leaves it in a state that the next start completes, or one in which nothing has happened yet
-     * ({@link StoredHistory#finishInstallation}). Called on the thread that has received it.
+     * Empties the log and rebuilds the state from the leader's snapshot, which is already durable. After a crash before
+     * the log is empty, either the next startup completes the installation or nothing has changed
+     * ({@link StoredHistory#finishInstallation}). Called on the thread that received the snapshot.
      */
     void install(long zxid, boolean hasWrites) {
         loop.execute(() -> onLogThread(() -> {
@@ -128,9 +136,9 @@ final class StorageBridge {
     }
 
     /**
-     * Tells the node something that may make it store something.
+     * Passes the node an event that may cause storage writes.
      *
-     * @param done called on the log thread once that is durable
+     * @param done called on the log thread once those writes are durable
      */
     void settle(Consumer<ZabNode> event, Runnable done) {
         loop.execute(() -> {
@@ -154,13 +162,13 @@ final class StorageBridge {
         }
     }
 
-    /** The storage has failed, or we have a bug that would harm it: the node stops. Any thread. */
+    /** Stops the node after a storage failure, or after a bug that could corrupt the storage. Thread-safe. */
     void failed(RuntimeException failure) {
         String reason = String.valueOf(failure.getMessage());
         report(node -> node.storageFailed(reason));
     }
 
-    /** Any thread. */
+    /** Queues an event for the node. Thread-safe. */
     void report(Consumer<ZabNode> event) {
         loop.execute(() -> toNode.accept(event));
     }

@@ -22,19 +22,25 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the storage says about this server's past, for the core. */
+/**
+ * Reads and writes the persistent state of the Zab node: the epochs, the commit floor, the sync mark and the range of
+ * the log.
+ */
 public final class StoredHistory {
-    /** The names of the epochs: those under which data of Apache ZooKeeper has them, so that a server may change its kind. */
+    /** The epoch keys match Apache ZooKeeper's file names, so that a server can switch between implementations. */
     private static final String ACCEPTED_EPOCH = "acceptedEpoch";
 
     private static final String CURRENT_EPOCH = "currentEpoch";
 
-    /** There, and a name of {@link Unsynced}, from the first synchronisation of a server that has nothing until one was completed. */
+    /**
+     * The key of the sync mark, a name of {@link Unsynced}. It is set from the first synchronization of an empty server
+     * until a synchronization completes.
+     */
     private static final String UNSYNCED = "unsynced";
 
     /**
-     * Up to where the history is committed, and the origin of the history: two hexadecimal numbers. There from the first epoch on that a
-     * server takes part in. Data without it comes from a server that does not write it.
+     * The key of the commit floor and the history's origin, stored as two hexadecimal numbers. It is present from the
+     * first epoch that a server takes part in. Data without it was written by a server that does not record commits.
      */
     private static final String COMMITTED = "committed";
 
@@ -43,26 +49,28 @@ public final class StoredHistory {
     private final Storage storage;
 
     /**
-     * @param storage is open
+     * Creates a view of a storage.
+     *
+     * @param storage an open storage
      */
     public StoredHistory(Storage storage) {
         this.storage = storage;
     }
 
-    /** The newest epoch that this server has promised to take part in, 0 for none. */
+    /** Returns the latest epoch that this server has promised to a leader, or 0. */
     public long acceptedEpoch() {
         return epoch(ACCEPTED_EPOCH);
     }
 
-    /** The epoch that it last took part in, 0 for none. */
+    /** Returns the latest epoch that this server has taken part in, or 0. */
     public long currentEpoch() {
         return epoch(CURRENT_EPOCH);
     }
 
     /**
-     * Everything the core has to know at the start.
+     * Reads the state that the node needs at startup.
      *
-     * @param emptyVote whether this server votes if it has nothing
+     * @param emptyVote whether this server votes if it has no data
      */
     public StoredState read(EmptyVote emptyVote) {
         return new StoredState(
@@ -76,7 +84,9 @@ public final class StoredHistory {
                 WrittenZnodes.firstWriteZxid(storage));
     }
 
-    /** Snapshots hold committed transactions only, so the newest one may say more than the mark. */
+    /**
+     * Returns the saved commit floor, or the newest snapshot's zxid if higher: snapshots contain only committed data.
+     */
     private long committedZxid() {
         byte[] value = storage.values().get(COMMITTED);
         long snapshot = newestSnapshot();
@@ -89,7 +99,7 @@ public final class StoredHistory {
     private long origin() {
         byte[] value = storage.values().get(COMMITTED);
         long noted = value == null ? HistoryOrigin.UNKNOWN : committed(value)[1];
-        // Without a snapshot nothing of the log can have been purged: it begins with the first transaction of all.
+        // Without a snapshot the log cannot have been purged, so it starts with the very first transaction.
         return noted == HistoryOrigin.UNKNOWN && storage.snapshots().zxids().isEmpty() ? originOfLog() : noted;
     }
 
@@ -115,15 +125,15 @@ public final class StoredHistory {
     }
 
     /**
-     * Whether a client has ever written to the committed history. Where no mark says what is committed, the whole log counts: that is data of
-     * a server that writes none.
+     * Returns whether the committed history contains a client write. If no commit floor was saved, the data comes from
+     * a server that does not record commits, and the whole log is checked.
      */
     boolean hasWrittenZnodes() {
         long committed = committedZxid();
         return WrittenZnodes.areIn(storage, committed == StoredState.UNMARKED ? Long.MAX_VALUE : committed);
     }
 
-    /** Makes durable up to where this server knows its history to be committed, and the origin of the history. */
+    /** Durably saves the commit floor and the origin of the history. */
     void saveCommitted(long zxid, long origin) {
         save(COMMITTED, Long.toHexString(zxid) + " " + Long.toHexString(origin));
     }
@@ -142,13 +152,13 @@ public final class StoredHistory {
     }
 
     /**
-     * Makes both epochs durable, one after the other: a crash between them leaves a server that has promised an epoch and was not yet
-     * part of it.
+     * Durably saves the accepted epoch and then the current epoch. A crash in between leaves a server that has accepted
+     * an epoch but has not taken part in it yet.
      */
     void saveEpochs(long acceptedEpoch, long currentEpoch) {
         if (storage.values().get(COMMITTED) == null && storage.log().lastZxid() == 0 && newestSnapshot() == 0) {
-            // Every transaction comes after an epoch: from here data without a mark is data of a server that writes
-            // none.
+            // An epoch is saved before any transaction is logged. Saving the floor here ensures that only data from a
+            // server that does not record commits can lack it.
             saveCommitted(0, HistoryOrigin.UNKNOWN);
         }
         save(ACCEPTED_EPOCH, acceptedEpoch);
@@ -166,7 +176,7 @@ public final class StoredHistory {
         }
     }
 
-    /** What is missing in this server's history, as it was last noted. */
+    /** Returns the last saved sync mark. */
     public Unsynced unsynced() {
         byte[] value = storage.values().get(UNSYNCED);
         for (Unsynced unsynced : Unsynced.values()) {
@@ -177,7 +187,7 @@ public final class StoredHistory {
         return Unsynced.NO;
     }
 
-    /** Makes the note of what is missing durable. */
+    /** Durably saves the sync mark. */
     void saveUnsynced(Unsynced unsynced) {
         save(UNSYNCED, text(unsynced));
     }
@@ -187,17 +197,17 @@ public final class StoredHistory {
     }
 
     /**
-     * Removes all transactions after one, durably. On the log thread.
+     * Durably removes all transactions after a zxid. Called on the log thread.
      *
-     * @param zxid the last one to keep; 0 for none
+     * @param zxid the last zxid to keep, or 0 to keep none
      */
     void cutAfter(long zxid) {
-        // Snapshots hold committed transactions only, and of these none is ever removed.
+        // Snapshots contain only committed transactions, and those are never truncated.
         Check.state(
                 newestSnapshot() <= zxid,
                 "there is a snapshot newer than " + Zxid.text(zxid) + ", where the log is to be cut");
         boolean hasSnapshot = storage.snapshots().zxids().contains(zxid);
-        // The log may have a hole where a leader's snapshot was installed: that snapshot stands for all before it.
+        // The log may have a gap where a leader's snapshot was installed; that snapshot replaces all earlier records.
         boolean nothingStays = zxid == 0
                 || storage.log().firstZxid() > zxid
                 || (hasSnapshot && storage.log().unbrokenFrom() > zxid);
@@ -225,8 +235,8 @@ public final class StoredHistory {
     }
 
     /**
-     * Completes what a crash has interrupted: a leader's snapshot was in place, and the log it replaces was not yet empty. Before the
-     * log thread runs.
+     * Completes a snapshot installation that a crash interrupted after the leader's snapshot was stored but before the
+     * old log was emptied. Call before the log thread starts.
      */
     public void finishInstallation() {
         long last = storage.log().lastZxid();
@@ -235,7 +245,10 @@ public final class StoredHistory {
         }
     }
 
-    /** Whether a snapshot takes the place of a log: one that another maker's server was writing when it was killed does not. */
+    /**
+     * Returns whether a snapshot is intact and can replace the log. One that another ZooKeeper implementation was
+     * writing when it was killed is not.
+     */
     private boolean isSound(long zxid) {
         try {
             storage.snapshots().read(zxid, new SnapshotSink() {
@@ -254,7 +267,7 @@ public final class StoredHistory {
         }
     }
 
-    /** The zxid of the newest snapshot, 0 when there is none. */
+    /** Returns the zxid of the newest snapshot, or 0 if there is none. */
     public long newestSnapshot() {
         List<Long> zxids = storage.snapshots().zxids();
         return zxids.isEmpty() ? 0 : zxids.get(0);
@@ -270,15 +283,15 @@ public final class StoredHistory {
     }
 
     /**
-     * Whether a record that was just read stands directly after another transaction. Where an epoch begins, two numbers do not tell that
-     * nothing stood between them: a purge during the reading may have taken the end of the epoch before. The log says where it begins now,
-     * which is never earlier than when the record was read.
+     * Returns whether a record that was just read directly follows a previous one. At an epoch boundary the two zxids
+     * alone do not prove that, because a concurrent purge may have removed the end of the previous epoch. So the log's
+     * current start is checked too, which is never earlier than it was when the record was read.
      */
     boolean isNext(long zxid, long previous) {
         return History.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous);
     }
 
-    /** Where the log begins, as {@link History#afterZxid} means it. */
+    /** Returns the start of the log, as defined by {@link History#afterZxid}. */
     long afterZxid() {
         long first = storage.log().unbrokenFrom();
         List<Long> snapshots = storage.snapshots().zxids();
@@ -288,9 +301,9 @@ public final class StoredHistory {
         if (snapshots.contains(first - 1)) {
             return first - 1;
         }
-        // Two numbers do not tell that nothing is missing where an epoch begins. But the state of this server stands on
-        // the newest snapshot and on all records after it: so if that snapshot ends before this record, and no other
-        // record stands between, they belong together. What is older in the log, and ends in a gap, does not matter.
+        // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
+        // from the newest snapshot and all records after it, so if this record is the first after that snapshot, the
+        // two are contiguous. Older records that end in a gap are irrelevant.
         if (snapshots.isEmpty()) {
             return first == storage.log().firstZxid() ? 0 : first;
         }
@@ -298,7 +311,7 @@ public final class StoredHistory {
         return newest < first && History.follows(first, newest) && next(newest) == first ? newest : first;
     }
 
-    /** The last zxid of each epoch. The log has no gaps within an epoch, so a few looks at it find where each one ends. */
+    /** Returns the last zxid of each epoch. An epoch has no gaps, so a few probes of the log find each end. */
     private List<Long> epochEnds(long afterZxid, long lastZxid) {
         List<Long> ends = new ArrayList<>();
         long next = next(afterZxid);
@@ -313,7 +326,7 @@ public final class StoredHistory {
         return ends;
     }
 
-    /** The greatest zxid of the same epoch that is in the log. Most epochs are short: the first looks go no further than that. */
+    /** Returns the last logged zxid of the same epoch. Uses exponential search, because most epochs are short. */
     private long endOfEpoch(long zxid) {
         long last = Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX);
         long low = zxid;
@@ -334,7 +347,7 @@ public final class StoredHistory {
         return low;
     }
 
-    /** The zxid of the first record after one, 0 when there is none. */
+    /** Returns the zxid of the first record after the given one, or 0 if there is none. */
     private long next(long zxid) {
         try (LogReader reader = storage.log().read(zxid)) {
             return reader.next() ? reader.zxid() : 0;

@@ -12,12 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members an ensemble has agreed on, kept with the history they belong to: configuration files may be old, put back, or not writable.
+ * Stores the committed membership together with the history, because a configuration file may be outdated, restored
+ * from a backup, or read-only.
  */
 public final class StoredMembership {
     private static final Logger LOG = LoggerFactory.getLogger(StoredMembership.class);
 
-    /** Up to which zxid no reconfiguration in the log is newer than the stored members, in hexadecimal. */
+    /**
+     * The key of the zxid, in hexadecimal, up to which the log has no reconfiguration newer than the stored membership.
+     */
     private static final String SETTLED = "membershipSettled";
 
     private static final int HEX = 16;
@@ -25,13 +28,15 @@ public final class StoredMembership {
     private final Storage storage;
 
     /**
-     * @param storage is open
+     * Creates a view of a storage.
+     *
+     * @param storage an open storage
      */
     public StoredMembership(Storage storage) {
         this.storage = storage;
     }
 
-    /** The newer one of what the configuration says and what is stored. */
+    /** Returns the stored membership if it is newer than the configured one, otherwise the configured one. */
     public Membership newest(Membership configured) {
         byte[] value = storage.values().get(Membership.STORED_AS);
         if (value == null) {
@@ -48,7 +53,7 @@ public final class StoredMembership {
         return stored.version() <= configured.version() ? configured : stored;
     }
 
-    /** Tells of a configuration that names other members than those that count. */
+    /** Logs a warning if the configured membership differs from the active one. */
     static void compare(Membership configured, Membership counts) {
         if (counts != configured && !counts.withVersion(configured.version()).equals(configured)) {
             LOG.warn(
@@ -62,19 +67,21 @@ public final class StoredMembership {
     }
 
     /**
-     * What a server begins with.
+     * The membership state at startup.
      *
-     * @param counts the members that are decided
-     * @param undecided the newest reconfiguration in the log of which this server cannot tell whether it is decided, {@code null} for none
+     * @param counts the committed membership
+     * @param undecided the last logged reconfiguration if it is not known to be committed, otherwise {@code null}
      */
     public record Recovered(Membership counts, @Nullable Membership undecided) {}
 
     /**
-     * Looks for reconfigurations in the log that are newer than a membership. What the newest snapshot holds is decided: a snapshot holds
-     * what is committed, and may have become durable just before the members did. So is every one but the last: none is proposed before
-     * the one before it is decided. What is found so is saved at once, since the log forgets. Before the log thread runs.
+     * Scans the log for reconfigurations that are newer than a membership. Those covered by the newest snapshot are
+     * committed: a snapshot contains only committed data, and may have become durable just before the membership was
+     * saved. All but the last are committed too, because none is proposed before its predecessor is committed. The
+     * newest committed one is saved immediately, since the log may be purged. Call before the log thread starts.
      *
-     * <p>The log before the newest snapshot is long, and was looked through when that snapshot was taken: see {@link #settle}.
+     * <p>The log before the newest snapshot can be long. It is skipped once {@link #settle} has recorded that it was
+     * handled.
      */
     public Recovered recover(Membership newest, long snapshotZxid) {
         Membership counts = newest;
@@ -111,8 +118,8 @@ public final class StoredMembership {
     }
 
     /**
-     * All members that the newest snapshot brings are stored: notes that the next start need not look for them in the log. On the log thread, after
-     * they were saved; or before that thread runs.
+     * Records that all membership changes up to the newest snapshot are stored, so that the next startup need not scan
+     * that part of the log. Called on the log thread after they were saved, or before that thread starts.
      */
     void settle() {
         List<Long> snapshots = storage.snapshots().zxids();
@@ -121,7 +128,7 @@ public final class StoredMembership {
         }
     }
 
-    /** Makes it durable. On the log thread, after what was appended before; or before that thread runs. */
+    /** Durably saves a membership. Called on the log thread after earlier appends, or before that thread starts. */
     void save(Membership membership) {
         storage.values().put(Membership.STORED_AS, membership.text().getBytes(StandardCharsets.UTF_8));
     }

@@ -1,16 +1,19 @@
 package io.zookit.ensemble;
 
-/** A link between a leader and a learner, for what is too long for one packet. On the loop, unless a method says otherwise. */
+/**
+ * The bulk transfer interface of a link between a leader and a learner. Called on the event loop, unless a method
+ * states otherwise.
+ */
 public interface TransferLink {
-    /** The other end, for people. */
+    /** Returns a description of the peer for log messages. */
     Object peer();
 
-    /** Sends something long: after all that was sent before, and before all that is sent later. */
+    /** Queues a bulk transfer, in order with the other messages on this link. */
     void send(Outgoing source);
 
-    /** Gives what follows the SNAP packet that was just received to its taker. */
+    /** Sets the consumer of the stream that follows the SNAP packet just received. */
     void receive(Incoming taker);
 
-    /** What a taker has waited for is done: {@link Incoming#end} follows. Any thread. */
+    /** Signals that the consumer is ready to finish; {@link Incoming#end} follows. Thread-safe. */
     void proceed();
 }

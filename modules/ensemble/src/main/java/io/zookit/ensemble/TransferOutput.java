@@ -4,17 +4,17 @@ import io.zookit.wire.JuteWriter;
 import io.zookit.wire.QuorumMessage;
 import java.io.IOException;
 
-/** Packets, and raw bytes between them, on their way into a link. Used by the writer of the link. */
+/** The buffered output of a link, for packets and raw bytes. Not thread-safe; used only by the link's writer. */
 public interface TransferOutput {
     /** Writes a packet. */
     void write(QuorumMessage message) throws IOException;
 
-    /** For what is no packet; {@link #flushIfLarge} is to be called now and then. */
+    /** Returns the writer for raw bytes. Call {@link #flushIfLarge} regularly while using it. */
     JuteWriter raw();
 
-    /** Sends what was gathered, if that is much. */
+    /** Sends the buffered bytes if they exceed a threshold. */
     void flushIfLarge() throws IOException;
 
-    /** Sends what was gathered. */
+    /** Sends the buffered bytes. */
     void flush() throws IOException;
 }

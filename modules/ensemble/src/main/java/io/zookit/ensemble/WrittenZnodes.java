@@ -21,15 +21,15 @@ final class WrittenZnodes implements SnapshotSink {
     private boolean found;
 
     /**
-     * A look at a snapshot.
+     * Creates a sink that inspects a snapshot.
      *
-     * @param next who gets the content, {@code null} for none
+     * @param next receives the snapshot's content, or {@code null} for no receiver
      */
     WrittenZnodes(@Nullable SnapshotSink next) {
         this.next = next;
     }
 
-    /** Whether one of the znodes so far was written. */
+    /** Returns whether any znode so far shows a client write. */
     boolean found() {
         return found;
     }
@@ -67,9 +67,9 @@ final class WrittenZnodes implements SnapshotSink {
     }
 
     /**
-     * Whether a storage holds a write.
+     * Returns whether a storage contains a client write.
      *
-     * @param throughZxid the last transaction of the log that counts
+     * @param throughZxid the last log record to consider
      */
     static boolean areIn(Storage storage, long throughZxid) {
         try (LogReader reader = storage.log().read(0)) {

@@ -1,14 +1,12 @@
 /**
- * A member of an ensemble around its consensus core ({@code io.zookit.zab}).
- *
+ * Connects the Zab node ({@code io.zookit.zab}) of an ensemble member to its storage, links and replica.
  * <pre>
- *   pipeline ──► EnsembleMember ──► ZabNode ──► Carrier ──► MemberLinks      votes, packets, long transfers
- *   links    ──►                                       ├──► StorageBridge    log, values, what is cut
- *   storage  ──►                                       └──► the replica      commits, roles
+ * pipeline ──► EnsembleMember ──► ZabNode ──► Carrier ──► MemberLinks    votes, packets, bulk transfers
+ * links    ──►                                       ├──► StorageBridge  log, values, truncation
+ * storage  ──►                                       └──► the replica    commits, roles
  * </pre>
- *
- * Plain objects: links, clock, chance, host names and the order of events are handed in ({@link io.zookit.ensemble.MemberParts}). A server
- * has sockets and threads behind them, a simulation has a seed.
+ * The links, clock, randomness, name resolution and event loop are injected ({@link io.zookit.ensemble.MemberParts}). A
+ * server implements them with sockets and threads; the simulator derives them from a seed.
  */
 @NullMarked
 package io.zookit.ensemble;
