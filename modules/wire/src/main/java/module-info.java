@@ -1,4 +1,4 @@
-/** Bytes: the jute encoding, the frames of the client protocol and the stored form of transactions. */
+/** The jute encoding, the frames of the client protocol, the messages between servers, and transactions. */
 module io.zookit.wire {
     requires transitive io.zookit.model;
     requires static org.jspecify;

@@ -1,16 +1,17 @@
 package io.zookit.wire;
 
 /**
- * The request by which our own client asks for the changes that it has missed. Apache ZooKeeper has no such operation, so there is no
- * {@link io.zookit.model.OpCode} of its own: where one is needed, it is that of the notifications that were missed.
+ * Constants of the request with which the Zookit client fetches the changes that it has missed. Apache ZooKeeper has no
+ * such operation, so it has no {@link io.zookit.model.OpCode}; where one is needed, that of a notification is used.
  */
 public final class ChangesRequest {
-    /** The number of the request on the wire. */
+    /** The operation code on the wire. */
     public static final int NUMBER = 1000;
 
     /**
-     * The bit of the protocol version by which a client asks whether the server answers this request. One that does has it in its answer, too;
-     * Apache's servers do not look at it and answer 0, as every server does to a client that has not asked.
+     * The protocol version bit with which a client queries support for this request. A server that supports it sets the
+     * bit in its response. Apache ZooKeeper ignores the bit and responds with 0, as every server does to a client that
+     * has not set it.
      */
     public static final int ABILITY = 1 << 8;
 

@@ -1,15 +1,16 @@
 package io.zookit.wire;
 
 /**
- * The first frame of a client (client protocol, record ConnectRequest).
+ * The first frame that a client sends (the client protocol's ConnectRequest record).
  *
- * @param protocolVersion 0 from other clients than our own, see {@link ChangesRequest#ABILITY}; no server judges it
- * @param lastZxidSeen the newest zxid the client saw on any server
- * @param timeoutMillis the session timeout it asks for
- * @param sessionId 0 for a new session, else the one it wants to go on with
- * @param password of that session; empty when there was none
- * @param readOnly whether it accepts a server without a quorum
- * @param hasReadOnly whether the frame said so at all; very old clients do not, and get a shorter answer
+ * @param protocolVersion 0, except from the Zookit client (see {@link ChangesRequest#ABILITY}); no server validates it
+ * @param lastZxidSeen the highest zxid that the client has seen on any server
+ * @param timeoutMillis the requested session timeout
+ * @param sessionId the session to resume, or 0 for a new session
+ * @param password the session's password; empty if none was sent
+ * @param readOnly whether the client accepts a read-only server, that is, one without a quorum
+ * @param hasReadOnly whether the frame had the {@code readOnly} field; very old clients omit it and get a shorter
+ *     response
  */
 public record ConnectRequest(
         int protocolVersion,
@@ -20,9 +21,9 @@ public record ConnectRequest(
         boolean readOnly,
         boolean hasReadOnly) {
     /**
-     * Reads the frame's payload; bytes after it are ignored.
+     * Reads the payload of the frame. Trailing bytes are ignored.
      *
-     * @throws WireFormatException when it is too short
+     * @throws WireFormatException if the payload is too short
      */
     public static ConnectRequest read(JuteReader reader) {
         int protocolVersion = reader.readInt();

@@ -1,18 +1,19 @@
 package io.zookit.wire;
 
 /**
- * The answer to a {@link ConnectRequest} (client protocol, record ConnectResponse). It is a frame without a reply header.
+ * The response to a {@link ConnectRequest} (the client protocol's ConnectResponse record). Its frame has no reply
+ * header.
  *
- * @param timeoutMillis the negotiated timeout; 0 refuses the session
- * @param sessionId the session, 0 when refused
- * @param password 16 bytes; zeros when refused
- * @param readOnly whether this server has no quorum
+ * @param timeoutMillis the negotiated session timeout, or 0 if the session is rejected
+ * @param sessionId the session id, or 0 if rejected
+ * @param password 16 bytes; all zero if rejected
+ * @param readOnly whether this server is read-only because it has no quorum
  */
 public record ConnectResponse(int timeoutMillis, long sessionId, byte[] password, boolean readOnly) {
-    /** Bytes of a session password. */
+    /** The length of a session password. */
     public static final int PASSWORD_BYTES = 16;
 
-    /** The answer that tells a client its session is gone or not its own. */
+    /** Returns the response for a session that has expired or does not belong to the client. */
     public static ConnectResponse refused() {
         return new ConnectResponse(0, 0, new byte[PASSWORD_BYTES], false);
     }
@@ -20,8 +21,8 @@ public record ConnectResponse(int timeoutMillis, long sessionId, byte[] password
     /**
      * Writes the whole frame.
      *
-     * @param protocolVersion 0, or {@link ChangesRequest#ABILITY} for a client that has asked for it
-     * @param withReadOnly whether the request had a readOnly byte: only then the answer has one
+     * @param protocolVersion 0, or {@link ChangesRequest#ABILITY} if the client has set that bit
+     * @param withReadOnly whether the request had a readOnly byte; only then does the response have one
      */
     public void write(JuteWriter writer, int protocolVersion, boolean withReadOnly) {
         int frame = writer.beginFrame();

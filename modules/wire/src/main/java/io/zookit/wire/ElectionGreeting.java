@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first bytes of a connection between two election ports, sent by the server that dialed, with no frame around them.
+ * The initial message of an election connection, sent without framing by the server that opened the connection.
  *
- * <p>Some acceptors read the addresses with a single read call: send it as one segment.
+ * <p>Send it in one TCP segment, because some peers read the addresses with a single read call.
  *
- * @param protocolVersion {@link #ONE_ADDRESS} or {@link #ADDRESSES}; 0 for a server so old that it sends its id alone
- * @param serverId the sender; {@link Long#MAX_VALUE} for an observer without an id of its own
- * @param addresses where the sender's election port can be reached, {@code host:port}, IPv6 hosts in brackets; claims, not facts
+ * @param protocolVersion {@link #ONE_ADDRESS} or {@link #ADDRESSES}; 0 for an old server that sends only its id
+ * @param serverId the sender's id; {@link Long#MAX_VALUE} for an observer without an id
+ * @param addresses the sender's election addresses as {@code host:port}, with IPv6 hosts in brackets; not verified
  */
 public record ElectionGreeting(long protocolVersion, long serverId, List<String> addresses) {
-    /** The form with exactly one address. */
+    /** The protocol version with exactly one address. */
     public static final long ONE_ADDRESS = -65536;
-    /** The form with addresses separated by {@code |}. */
+    /** The protocol version with addresses separated by {@code |}. */
     public static final long ADDRESSES = -65535;
 
     private static final int ADDRESS_BYTES_MAX = 2048;
@@ -24,11 +24,12 @@ public record ElectionGreeting(long protocolVersion, long serverId, List<String>
     private static final int OLD_FORM_BYTES = 8;
 
     /**
-     * Reads a greeting as soon as all of it is there.
+     * Reads a greeting if it has arrived completely.
      *
-     * @param reader from the first byte of the connection; it moves behind the greeting, or somewhere when there is too little
-     * @return the greeting, {@code null} when more bytes are needed: read again from the first byte
-     * @throws WireFormatException when it is none
+     * @param reader positioned at the first byte of the connection; afterwards it is positioned after the greeting, or
+     *     at an unspecified position if the greeting is incomplete
+     * @return the greeting, or {@code null} if more bytes are needed; the caller then retries from the first byte
+     * @throws WireFormatException if the bytes are not a greeting
      */
     public static @Nullable ElectionGreeting read(JuteReader reader) {
         if (reader.remaining() < OLD_FORM_BYTES) {

@@ -4,39 +4,40 @@ import io.zookit.model.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A vote, as servers tell it to each other (election protocol, the payload of one frame).
+ * A vote in the election protocol; the payload of one frame.
  *
- * <p>Byte arrays are shared, never copied, and must not be changed.
+ * <p>Byte arrays are shared rather than copied, and must not be modified.
  *
- * @param state what the sender is
- * @param leader the server it votes for, or follows; {@link Long#MIN_VALUE} for none
- * @param zxid the newest transaction of that server when the vote was cast
- * @param round the sender's count of elections, also called logical clock or election epoch
- * @param peerEpoch the epoch that server had taken part in
- * @param version the form of the message: 0 and {@link #WITHOUT_VERSION} before 3.4.6, 1 without, 2 with a configuration
- * @param config the sender's ensemble configuration as text in UTF-8, {@code null} before version 2
+ * @param state the sender's role
+ * @param leader the server that the sender votes for or follows, or {@link Long#MIN_VALUE} for none
+ * @param zxid that server's last zxid when the vote was cast
+ * @param round the sender's election round, also called the logical clock or election epoch
+ * @param peerEpoch that server's current epoch
+ * @param version the message format: 0 or {@link #WITHOUT_VERSION} before ZooKeeper 3.4.6, 1 without a configuration, 2
+ *     with one
+ * @param config the sender's ensemble configuration as UTF-8 text; {@code null} before version 2
  */
 public record ElectionNotification(
         PeerState state, long leader, long zxid, long round, long peerEpoch, int version, byte @Nullable [] config) {
-    /** The most bytes a frame of the election port may have. */
+    /** The maximum frame length on the election port. */
     public static final int FRAME_BYTES_MAX = 524_288;
-    /** The version this server sends. */
+    /** The version that this server sends. */
     public static final int CURRENT_VERSION = 2;
-    /** Stands for the oldest form, which is too short to hold a version, or even the epoch. */
+    /** Denotes the oldest format, which has neither a version nor a peer epoch. */
     public static final int WITHOUT_VERSION = -1;
 
     private static final int OLDEST_BYTES = 28;
     private static final int UNVERSIONED_BYTES = 40;
 
-    /** A vote in the current form. */
+    /** Creates a vote in the current format. */
     public ElectionNotification(PeerState state, long leader, long zxid, long round, long peerEpoch, byte[] config) {
         this(state, leader, zxid, round, peerEpoch, CURRENT_VERSION, config);
     }
 
     /**
-     * Reads the payload of a frame; bytes after it are ignored.
+     * Reads the payload of a frame. Trailing bytes are ignored.
      *
-     * @throws WireFormatException when it is shorter than any form, or its configuration longer than the rest
+     * @throws WireFormatException if the payload is too short, the state is unknown, or the configuration is truncated
      */
     public static ElectionNotification read(JuteReader reader) {
         int bytes = reader.remaining();
@@ -60,7 +61,7 @@ public record ElectionNotification(
         return new ElectionNotification(state, leader, zxid, round, peerEpoch, version, config);
     }
 
-    /** Writes the payload in the form its version says. */
+    /** Writes the payload in the format of its version. */
     public void write(JuteWriter writer) {
         writer.writeInt(state.code());
         writer.writeLong(leader);

@@ -10,15 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads jute values from a buffer, from its position to its limit, and moves the position.
+ * Reads jute values from a buffer, between its position and its limit, and advances the position.
  *
- * <p>Every length is checked against the bytes that are left before anything is allocated. Not safe for use by two threads.
+ * <p>Every length is checked against the remaining bytes before anything is allocated. Not thread-safe.
  */
 public final class JuteReader {
     private static final int SMALLEST_STRING_BYTES = 4;
     private static final int SMALLEST_ACL_BYTES = 12;
 
-    /** The bytes of {@link Acl#OPEN_UNSAFE}, in longs of which the last two overlap. */
+    /**
+     * The encoding of {@link Acl#OPEN_UNSAFE}: its length, and its bytes as four longs, of which the last two overlap.
+     */
     private static final int OPEN_ACL_BYTES = 27;
 
     private static final long OPEN_ACL_FROM_0 = 0x0000_0001_0000_001fL;
@@ -26,57 +28,67 @@ public final class JuteReader {
     private static final long OPEN_ACL_FROM_16 = 0x6400_0000_0661_6e79L;
     private static final long OPEN_ACL_FROM_19 = 0x0006_616e_796f_6e65L;
 
-    /** What a second string of the same reader makes room for, so that a list of small ones needs no more. */
+    /**
+     * The minimum size of the string buffer once it has to grow, so that a list of short strings needs no more growth.
+     */
     private static final int STRING_BYTES_MIN = 64;
 
     private final ByteBuffer bytes;
     private byte @Nullable [] stringBytes;
 
     /**
-     * @param bytes what to read, in big-endian order; the reader moves its position
+     * Creates a reader.
+     *
+     * @param bytes the big-endian input; the reader advances its position
      */
     public JuteReader(ByteBuffer bytes) {
         this.bytes = bytes;
     }
 
-    /** A reader of a whole array. */
+    /** Returns a reader of a whole array. */
     public static JuteReader of(byte[] bytes) {
         return new JuteReader(ByteBuffer.wrap(bytes));
     }
 
-    /** Bytes not read yet. */
+    /** Returns the number of unread bytes. */
     public int remaining() {
         return bytes.remaining();
     }
 
     /**
-     * @throws WireFormatException when fewer than 1 byte is left
+     * Reads a byte.
+     *
+     * @throws WireFormatException if no byte remains
      */
     public byte readByte() {
         require(1, "a byte");
         return bytes.get();
     }
 
-    /** A boolean: any byte but 0 is true. */
+    /** Reads a boolean. Any byte other than 0 is true. */
     public boolean readBoolean() {
         return readByte() != 0;
     }
 
     /**
-     * @throws WireFormatException when fewer than 4 bytes are left
+     * Reads an int.
+     *
+     * @throws WireFormatException if fewer than 4 bytes remain
      */
     public int readInt() {
         require(4, "an int");
         return bytes.getInt();
     }
 
-    /** The next int, which stays unread. */
+    /** Returns the next int without consuming it. */
     int peekInt() {
         return bytes.getInt(bytes.position());
     }
 
     /**
-     * @throws WireFormatException when fewer than 8 bytes are left
+     * Reads a long.
+     *
+     * @throws WireFormatException if fewer than 8 bytes remain
      */
     public long readLong() {
         require(8, "a long");
@@ -84,7 +96,7 @@ public final class JuteReader {
     }
 
     /**
-     * A buffer: length and bytes.
+     * Reads a length-prefixed buffer.
      *
      * @return a new array, or {@code null} for length -1
      */
@@ -94,7 +106,7 @@ public final class JuteReader {
     }
 
     /**
-     * A string: length and UTF-8 bytes; undecodable bytes become U+FFFD.
+     * Reads a length-prefixed UTF-8 string. Malformed bytes become U+FFFD.
      *
      * @return the string, or {@code null} for length -1
      */
@@ -108,7 +120,7 @@ public final class JuteReader {
         return new String(read, 0, length, StandardCharsets.UTF_8);
     }
 
-    /** Strings copy what they are made of, so one array serves all of a reader. */
+    /** Returns the scratch array for decoding strings. It can be reused because a string copies its bytes. */
     private byte[] stringBytes(int length) {
         byte[] current = stringBytes;
         if (current == null || current.length < length) {
@@ -119,18 +131,18 @@ public final class JuteReader {
     }
 
     /**
-     * Bytes as they are, with no length before them.
+     * Reads bytes that have no length prefix.
      *
-     * @param length how many; at least 0
+     * @param length the number of bytes; not negative
      * @return a new array
-     * @throws WireFormatException when fewer are left
+     * @throws WireFormatException if fewer bytes remain
      */
     public byte[] readRaw(int length) {
         require(length, "raw bytes");
         return take(length);
     }
 
-    /** A string that must be there. */
+    /** Reads a string and rejects {@code null}. */
     public String readRequiredString() {
         String string = readString();
         if (string == null) {
@@ -140,10 +152,10 @@ public final class JuteReader {
     }
 
     /**
-     * The count of a vector whose elements the caller reads.
+     * Reads the element count of a vector. The caller reads the elements.
      *
-     * @param smallestElementBytes the fewest bytes an element can have; bounds the count
-     * @return the count, -1 for a null vector; other negative counts read as 0
+     * @param smallestElementBytes the minimum size of an element, used to validate the count
+     * @return the count, or -1 for a null vector; other negative counts are returned as 0
      */
     public int readVectorCount(int smallestElementBytes) {
         int count = readInt();
@@ -156,7 +168,7 @@ public final class JuteReader {
         return count;
     }
 
-    /** A vector of strings; null vectors read as empty, null elements are refused. */
+    /** Reads a vector of strings. A null vector is returned as empty, and null elements are rejected. */
     public List<String> readStrings() {
         int count = readVectorCount(SMALLEST_STRING_BYTES);
         List<String> strings = new ArrayList<>(Math.max(count, 0));
@@ -166,7 +178,7 @@ public final class JuteReader {
         return strings;
     }
 
-    /** A vector of ACL entries; a null vector reads as empty. Null schemes and ids read as empty strings. */
+    /** Reads a vector of ACL entries. A null vector, scheme or id is returned as empty. */
     public List<Acl> readAcls() {
         if (isOpenAcl()) {
             bytes.position(bytes.position() + OPEN_ACL_BYTES);
@@ -186,7 +198,7 @@ public final class JuteReader {
         return acls;
     }
 
-    /** The 68 bytes of a stat. */
+    /** Reads the 68 bytes of a stat. */
     public Stat readStat() {
         return new Stat(
                 readLong(),
@@ -202,7 +214,9 @@ public final class JuteReader {
                 readLong());
     }
 
-    /** Most lists by far say "all may do everything": for those there is one object, found by comparing the bytes. */
+    /**
+     * Detects the open ACL by its bytes. It is by far the most common ACL, so one shared instance is returned for it.
+     */
     private boolean isOpenAcl() {
         int start = bytes.position();
         return bytes.remaining() >= OPEN_ACL_BYTES

@@ -12,16 +12,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes jute values into an array that grows as needed and is meant to be used again. Not safe for use by two threads.
+ * Writes jute values to a growable array that is meant to be reused. Not thread-safe.
  *
- * <p>A writer can be told to share long buffers: it then remembers where they belong instead of copying them, and what it has written
- * is taken by {@link #takeParts}.
+ * <p>A writer can be configured to share large buffers: it then records their positions instead of copying them, and
+ * its output must be retrieved with {@link #takeParts}.
  */
 public final class JuteWriter {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int STAT_BYTES = 68;
-    /** Stands for what is no character. */
+    /** The replacement for an unpaired surrogate. */
     private static final char REPLACEMENT = '\ufffd';
 
     private final int sharedBytesMin;
@@ -30,54 +30,60 @@ public final class JuteWriter {
     private @Nullable ArrayList<Shared> shared;
     private long sharedBytes;
 
-    /** A buffer that is not copied, and the bytes of the array that come before it. */
+    /** A shared buffer, and the position in the array at which it belongs. */
     private record Shared(int position, byte[] source, int offset, int length) {}
 
-    /** Takes what was written, one part after the other. */
+    /** Receives the output as a sequence of parts. */
     @FunctionalInterface
     public interface Parts {
         /**
-         * Takes the next part.
+         * Receives the next part.
          *
-         * @param shared whether the array belongs to a buffer that was shared and never changes; any other is valid during the call
+         * @param shared true if the array is a shared buffer, which never changes; otherwise the array is valid only
+         *     during this call
          */
         void take(byte[] source, int offset, int length, boolean shared);
     }
 
     /**
-     * Copies everything.
+     * Creates a writer that copies all buffers.
      *
-     * @param initialBytes room before the array has to grow
+     * @param initialBytes the initial capacity
      */
     public JuteWriter(int initialBytes) {
         this(initialBytes, Integer.MAX_VALUE);
     }
 
     /**
-     * @param initialBytes room before the array has to grow
-     * @param sharedBytesMin from which length on {@link #writeUnchanging} shares a buffer
+     * Creates a writer that shares large buffers.
+     *
+     * @param initialBytes the initial capacity
+     * @param sharedBytesMin the minimum length at which {@link #writeUnchanging} shares a buffer
      */
     public JuteWriter(int initialBytes, int sharedBytesMin) {
         this.bytes = new byte[initialBytes];
         this.sharedBytesMin = sharedBytesMin;
     }
 
-    /** Bytes in the array so far: a position for {@link #truncate} and {@link #insert}. Shared buffers are not counted. */
+    /**
+     * Returns the number of bytes in the array, excluding shared buffers. The result can be used as a position for
+     * {@link #truncate} and {@link #insert}.
+     */
     public int size() {
         return size;
     }
 
-    /** Bytes written so far, with those of shared buffers. */
+    /** Returns the number of bytes written, including shared buffers. */
     public long length() {
         return size + sharedBytes;
     }
 
-    /** Bytes the array can hold before it grows; what a writer costs while it is kept. */
+    /** Returns the capacity of the array, which is the memory that the writer retains. */
     public int capacity() {
         return bytes.length;
     }
 
-    /** Forgets everything after {@code size} bytes of the array. */
+    /** Discards everything after the first {@code size} bytes of the array. */
     public void truncate(int size) {
         this.size = size;
         if (shared != null) {
@@ -85,7 +91,7 @@ public final class JuteWriter {
         }
     }
 
-    /** A buffer has its length before it, so that one at the very position was written before what is forgotten. */
+    /** Keeps a shared buffer at exactly this position: its length prefix precedes it, so it was written earlier. */
     private void forgetSharedAfter(List<Shared> all, int position) {
         int last = all.size() - 1;
         while (last >= 0 && all.get(last).position() > position) {
@@ -93,14 +99,14 @@ public final class JuteWriter {
         }
     }
 
-    /** Forgets everything; the room stays. */
+    /** Discards the content and keeps the capacity. */
     public void clear() {
         size = 0;
         shared = null;
         sharedBytes = 0;
     }
 
-    /** Hands out everything that was written, in order. */
+    /** Passes the whole output to a consumer, in order. */
     public void takeParts(Parts taker) {
         int from = 0;
         if (shared != null) {
@@ -117,25 +123,25 @@ public final class JuteWriter {
         }
     }
 
-    /** A copy of what was written. */
+    /** Returns a copy of the output. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** Copies what was written to a place in an array. */
+    /** Copies the output into an array at an offset. */
     public void copyTo(byte[] target, int offset) {
         System.arraycopy(bytes, 0, target, offset, size);
     }
 
-    /** What was written, without copying: valid until the next write. Not for a writer that has shared a buffer. */
+    /** Returns a view of the output that is valid until the next write. Do not use it if a buffer was shared. */
     public ByteBuffer toByteBuffer() {
         return ByteBuffer.wrap(bytes, 0, size);
     }
 
     /**
-     * Leaves room for the length of a frame.
+     * Reserves space for the length prefix of a frame.
      *
-     * @return the position to hand to {@link #endFrame}
+     * @return the position to pass to {@link #endFrame}
      */
     public int beginFrame() {
         int start = size;
@@ -144,10 +150,10 @@ public final class JuteWriter {
     }
 
     /**
-     * Fills in the length of the frame that began at {@code start}.
+     * Fills in the length prefix of the frame that starts at {@code start}.
      *
-     * @return that length
-     * @throws ArithmeticException when no frame can be so long
+     * @return the length
+     * @throws ArithmeticException if the length does not fit in an int
      */
     public int endFrame(int start) {
         int length = size - start - 4;
@@ -191,7 +197,7 @@ public final class JuteWriter {
         size += 8;
     }
 
-    /** Writes bytes as they are, with no length before them. */
+    /** Writes bytes without a length prefix. */
     public void writeRaw(byte[] source, int offset, int length) {
         reserve(length);
         System.arraycopy(source, offset, bytes, size, length);
@@ -199,10 +205,10 @@ public final class JuteWriter {
     }
 
     /**
-     * Puts everything another writer holds before what was written from a position on.
+     * Inserts the content of another writer at a position.
      *
-     * @param position 0 to {@link #size}
-     * @param earlier has shared no buffer
+     * @param position from 0 to {@link #size}
+     * @param earlier a writer without shared buffers
      */
     public void insert(int position, JuteWriter earlier) {
         int length = earlier.size;
@@ -217,7 +223,7 @@ public final class JuteWriter {
         }
     }
 
-    /** Writes a buffer: length and bytes, or length -1 for {@code null}. */
+    /** Writes a length-prefixed buffer, or length -1 for {@code null}. */
     public void writeBuffer(byte @Nullable [] value) {
         if (value == null) {
             writeInt(-1);
@@ -226,13 +232,13 @@ public final class JuteWriter {
         }
     }
 
-    /** Writes a part of an array as a buffer. */
+    /** Writes a range of an array as a buffer. */
     public void writeBuffer(byte[] source, int offset, int length) {
         writeInt(length);
         writeRaw(source, offset, length);
     }
 
-    /** Writes a part of an array as a buffer; the array never changes, so that a long part can be shared. */
+    /** Writes a range of an array as a buffer. The array must never change, because a large range is shared. */
     public void writeUnchanging(byte[] source, int offset, int length) {
         writeInt(length);
         if (length < sharedBytesMin) {
@@ -247,8 +253,8 @@ public final class JuteWriter {
     }
 
     /**
-     * Writes a string: length and UTF-8 bytes, or length -1 for {@code null}. A supplementary character has its four bytes, so that
-     * what is read is what was written; half of one, which no reader gives, becomes U+FFFD.
+     * Writes a length-prefixed UTF-8 string, or length -1 for {@code null}. A supplementary character is encoded in
+     * four bytes, so strings round-trip. An unpaired surrogate, which a reader never produces, becomes U+FFFD.
      */
     public void writeString(@Nullable String value) {
         if (value == null) {

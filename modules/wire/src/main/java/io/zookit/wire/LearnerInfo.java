@@ -3,14 +3,14 @@ package io.zookit.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a learner is.
+ * The identity of a learner, as sent in FOLLOWERINFO and OBSERVERINFO.
  *
- * @param serverId its id; negative for an observer that has none
- * @param protocolVersion the form it speaks, 1 for servers before 3.4
- * @param configVersion the version of its ensemble configuration, 0 when it did not say
+ * @param serverId the server id; negative for an observer without one
+ * @param protocolVersion the learner's protocol version; 1 before ZooKeeper 3.4
+ * @param configVersion the version of its ensemble configuration, or 0 if it sent none
  */
 public record LearnerInfo(long serverId, int protocolVersion, long configVersion) {
-    /** The form of the protocol that is spoken here. */
+    /** The protocol version that this server implements. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
     /**
@@ -24,10 +24,11 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
     private static final int COMPLETE_BYTES = 20;
 
     /**
-     * Reads the data of a FOLLOWERINFO or OBSERVERINFO packet: 8, 12, or 20 and more bytes.
+     * Reads the data of a FOLLOWERINFO or OBSERVERINFO packet, which has 8, 12, or at least 20 bytes.
      *
-     * @param data the bytes, {@code null} for a learner without an id: it gets -1 here and another one from its leader
-     * @throws WireFormatException when there are too few
+     * @param data the packet data, or {@code null} for a learner without an id, which gets -1 here until the leader
+     *     assigns one
+     * @throws WireFormatException if the data is too short
      */
     static LearnerInfo read(byte @Nullable [] data) {
         if (data == null) {

@@ -2,15 +2,15 @@ package io.zookit.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a server says it is when it votes (election protocol, field state). */
+/** The role that a server reports in the state field of its votes. */
 public enum PeerState {
-    /** Without a leader, and looking for one. */
+    /** The server has no leader and is looking for one. */
     LOOKING(0),
-    /** Votes on what a leader proposes. */
+    /** The server follows a leader and acknowledges its proposals. */
     FOLLOWING(1),
-    /** Orders all writes. */
+    /** The server is the leader and orders all writes. */
     LEADING(2),
-    /** Hears what was decided and does not vote. */
+    /** The server receives committed transactions and does not vote. */
     OBSERVING(3);
 
     private final int code;
@@ -19,12 +19,12 @@ public enum PeerState {
         this.code = code;
     }
 
-    /** The number on the wire. */
+    /** Returns the code on the wire. */
     public int code() {
         return code;
     }
 
-    /** The state of a number, {@code null} for one that no version of the protocol knows. */
+    /** Returns the state with this code, or {@code null} if no protocol version defines it. */
     public static @Nullable PeerState of(int code) {
         for (PeerState state : values()) {
             if (state.code == code) {

@@ -3,19 +3,20 @@ package io.zookit.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of SASL between two servers, before anything else on the quorum port and after the greeting on the election port.
+ * One step of SASL authentication between two servers. It comes first on the quorum port, and after the greeting on the
+ * election port.
  *
- * @param status 0 in progress, 1 success, -1 failure
- * @param token what the mechanism says, {@code null} for nothing
+ * @param status 0 for in progress, 1 for success, -1 for failure
+ * @param token the SASL token, or {@code null} for none
  */
 public record QuorumAuthPacket(int status, byte @Nullable [] token) {
-    /** What such a packet begins with; no other first message does. */
+    /** The magic number at the start of the packet. No other first message starts with it. */
     public static final long MAGIC = 0x5F2435013501EDCCL;
 
     /**
      * Reads a packet.
      *
-     * @throws WireFormatException when it is none, or not all of it is there
+     * @throws WireFormatException if the packet is malformed or incomplete
      */
     public static QuorumAuthPacket read(JuteReader reader) {
         long magic = reader.readLong();

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Quorum messages as bytes. Packets stand back to back on the stream, with no frame around them: a packet's end is known only by
- * reading it. After a {@link QuorumMessage.Snap} the raw snapshot follows, which is none of this class's business.
+ * Encodes and decodes quorum messages. Packets are not framed, so the end of a packet is found only by parsing it. A
+ * {@link QuorumMessage.Snap} is followed by a raw snapshot, which this class does not handle.
  */
 public final class QuorumCodec {
     private static final int REQUEST = 1;
@@ -51,12 +51,13 @@ public final class QuorumCodec {
     private QuorumCodec() {}
 
     /**
-     * Reads the next packet as soon as all of it is there.
+     * Reads the next packet if it has arrived completely.
      *
-     * @param bytes what has arrived; its position moves behind the packet, and stays when there is too little
-     * @param dataBytesMax the most bytes a packet's data may have
-     * @return the message, {@code null} when more bytes are needed
-     * @throws WireFormatException when it is none: the connection is to be closed
+     * @param bytes the received bytes; the position advances past the packet, and is unchanged if the packet is
+     *     incomplete
+     * @param dataBytesMax the maximum length of a packet's data
+     * @return the message, or {@code null} if more bytes are needed
+     * @throws WireFormatException if the packet is malformed; the caller must close the connection
      */
     public static @Nullable QuorumMessage read(ByteBuffer bytes, int dataBytesMax) {
         int start = bytes.position();
@@ -79,7 +80,7 @@ public final class QuorumCodec {
         return message(type, zxid, data);
     }
 
-    /** The length of the packet that begins at {@code start}, -1 when not all of it has arrived. */
+    /** Returns the length of the packet at {@code start}, or -1 if it is incomplete. */
     private static int packetBytes(ByteBuffer bytes, int start, int dataBytesMax) {
         int end = bytes.limit();
         if (end - start < HEAD_BYTES) {
@@ -170,7 +171,7 @@ public final class QuorumCodec {
         return data;
     }
 
-    /** The one packet whose identities count, read in one go. */
+    /** Decodes a REQUEST, the only packet whose identities are used, in a single pass. */
     private static QuorumMessage request(ByteBuffer dataAndIds, int dataLength) {
         if (dataLength < REQUEST_HEAD_BYTES) {
             throw new WireFormatException("a packet REQUEST has " + dataLength + " bytes of data");
@@ -210,7 +211,7 @@ public final class QuorumCodec {
                 : new QuorumMessage.Revalidated(sessionId, reader.readBoolean());
     }
 
-    /** Writes a packet after what the writer holds. */
+    /** Appends a packet to the writer. */
     public static void write(JuteWriter writer, QuorumMessage message) {
         if (message instanceof QuorumMessage.Proposal proposal) {
             data(writer, PROPOSAL, proposal.zxid(), proposal.txn());
@@ -249,7 +250,7 @@ public final class QuorumCodec {
         }
     }
 
-    /** What is sent once for a connection or a reconfiguration. */
+    /** Writes the messages that are sent once per connection or reconfiguration. */
     private static void writeRare(JuteWriter writer, QuorumMessage message) {
         if (message instanceof QuorumMessage.FollowerInfo follower) {
             writeInfo(writer, FOLLOWER_INFO, follower.acceptedEpoch(), follower.info());

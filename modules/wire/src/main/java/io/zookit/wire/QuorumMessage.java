@@ -5,24 +5,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader and its learners tell each other (quorum protocol, record QuorumPacket). A learner is a follower or an observer.
+ * A message between a leader and a learner, that is, a follower or an observer (the QuorumPacket record).
  *
- * <p>Transactions travel as the bytes that are logged; byte arrays are shared, never copied, and must not be changed.
+ * <p>Transactions are sent in their log encoding. Byte arrays are shared rather than copied, and must not be modified.
  */
 public sealed interface QuorumMessage {
     /**
-     * Learner to leader: a follower introduces itself.
+     * Follower to leader: the first message of the handshake.
      *
-     * @param acceptedEpoch the newest epoch it has promised to
-     * @param info who it is
+     * @param acceptedEpoch the latest epoch that the follower has accepted
+     * @param info the follower's identity
      */
     record FollowerInfo(long acceptedEpoch, LearnerInfo info) implements QuorumMessage {}
 
-    /** Learner to leader: an observer introduces itself; the parts are those of {@link FollowerInfo}. */
+    /** Observer to leader: the first message of the handshake, with the same fields as {@link FollowerInfo}. */
     record ObserverInfo(long acceptedEpoch, LearnerInfo info) implements QuorumMessage {}
 
     /**
-     * Leader to learner: the epoch it will lead.
+     * Leader to learner: announces the new epoch.
      *
      * @param epoch the new epoch
      * @param protocolVersion {@link LearnerInfo#PROTOCOL_VERSION}
@@ -30,83 +30,87 @@ public sealed interface QuorumMessage {
     record LeaderInfo(long epoch, int protocolVersion) implements QuorumMessage {}
 
     /**
-     * Learner to leader: the epoch is accepted, durably.
+     * Learner to leader: the learner has durably accepted the epoch.
      *
-     * @param lastZxid the newest transaction in the learner's log, 0 for none
-     * @param currentEpoch the epoch it last took part in, -1 when it had accepted the new epoch before
+     * @param lastZxid the last zxid in the learner's log, or 0
+     * @param currentEpoch the learner's current epoch, or -1 if this message must not count toward the quorum, for
+     *     example because it had already accepted the new epoch
      */
     record AckEpoch(long lastZxid, int currentEpoch) implements QuorumMessage {}
 
-    /** Leader to learner: what follows continues your history; {@code zxid} is the leader's last committed. */
+    /**
+     * Leader to learner: the following transactions extend the learner's history. {@code zxid} is the leader's last
+     * committed zxid.
+     */
     record Diff(long zxid) implements QuorumMessage {}
 
-    /** Leader to learner: remove everything after {@code zxid}, then go on as after {@link Diff}. */
+    /** Leader to learner: truncate the log after {@code zxid}, then continue as after {@link Diff}. */
     record Trunc(long zxid) implements QuorumMessage {}
 
-    /** Leader to learner: the whole state after {@code zxid} follows on the stream, as raw bytes. */
+    /** Leader to learner: a snapshot of the state at {@code zxid} follows on the stream as raw bytes. */
     record Snap(long zxid) implements QuorumMessage {}
 
     /**
-     * Leader to learner: the history to begin the epoch with is complete.
+     * Leader to learner: the initial history of the epoch has been sent completely.
      *
-     * @param epoch the epoch
-     * @param config the leader's newest ensemble configuration, text in UTF-8; {@code null} from very old leaders
+     * @param epoch the new epoch
+     * @param config the leader's newest ensemble configuration as UTF-8 text; {@code null} from very old leaders
      */
     record NewLeader(long epoch, byte @Nullable [] config) implements QuorumMessage {}
 
-    /** Leader to learner: a quorum has the history; begin to serve. */
+    /** Leader to learner: a quorum has the history, and the learner may start serving. */
     record UpToDate() implements QuorumMessage {}
 
     /** Leader to follower: log this transaction. */
     record Proposal(long zxid, byte[] txn) implements QuorumMessage {}
 
-    /** Follower to leader: everything up to {@code zxid} is durable. With counter 0: the answer to {@link NewLeader}. */
+    /** Follower to leader: the log is durable up to {@code zxid}. With counter 0, it acknowledges {@link NewLeader}. */
     record Ack(long zxid) implements QuorumMessage {}
 
-    /** Leader to follower: the transaction counts. */
+    /** Leader to follower: the transaction is committed. */
     record Commit(long zxid) implements QuorumMessage {}
 
-    /** Leader to observer: the transaction counts, and this is it. */
+    /** Leader to observer: a committed transaction and its content. */
     record Inform(long zxid, byte[] txn) implements QuorumMessage {}
 
     /**
-     * Leader to follower: the reconfiguration counts, and holds from here.
+     * Leader to follower: the reconfiguration is committed and takes effect now.
      *
-     * @param zxid the reconfiguration
-     * @param designatedLeader who should lead now
+     * @param zxid the zxid of the reconfiguration
+     * @param designatedLeader the server that should lead the new membership
      */
     record CommitAndActivate(long zxid, long designatedLeader) implements QuorumMessage {}
 
-    /** Leader to observer: {@link Inform} and {@link CommitAndActivate} in one. */
+    /** Leader to observer: combines {@link Inform} and {@link CommitAndActivate}. */
     record InformAndActivate(long zxid, long designatedLeader, byte[] txn) implements QuorumMessage {}
 
-    /** Leader to learner: are you there? {@code zxid} is its last proposed. */
+    /** Leader to learner: a heartbeat. {@code zxid} is the leader's last proposed zxid. */
     record Ping(long zxid) implements QuorumMessage {}
 
     /**
-     * Learner to leader: I am, and these sessions showed themselves since the last time.
+     * Learner to leader: the response to a heartbeat.
      *
-     * @param zxid that of the {@link Ping}
-     * @param sessions the sessions
+     * @param zxid the zxid of the {@link Ping}
+     * @param sessions the sessions that were active since the previous response
      */
     record Pong(long zxid, List<TouchedSession> sessions) implements QuorumMessage {}
 
     /**
-     * A session that a client kept alive.
+     * A session that its client has kept alive.
      *
-     * @param sessionId its id
-     * @param timeoutMillis its timeout
+     * @param sessionId the session id
+     * @param timeoutMillis the session timeout
      */
     record TouchedSession(long sessionId, int timeoutMillis) {}
 
     /**
-     * Learner to leader: a client wants this.
+     * Learner to leader: a forwarded client request.
      *
      * @param sessionId the client's session
-     * @param cxid the client's number of the request
-     * @param opCode the operation's number, which this server need not know
-     * @param body the request's body, unchanged
-     * @param ids the client's identities, {@code null} for a session that begins
+     * @param cxid the client's request number
+     * @param opCode the operation code, which this server need not support
+     * @param body the unmodified request body
+     * @param ids the client's identities, or {@code null} when a session is being created
      */
     record Request(
             long sessionId,
@@ -115,13 +119,13 @@ public sealed interface QuorumMessage {
             byte[] body,
             @Nullable List<Id> ids) implements QuorumMessage {}
 
-    /** Leader to learner: the oldest sync of this learner is done. */
+    /** Leader to learner: the learner's oldest pending sync has completed. */
     record Sync() implements QuorumMessage {}
 
-    /** Learner to leader: a client wants to go on with a session here. */
+    /** Learner to leader: a client requests to resume a session on this learner. */
     record Revalidate(long sessionId, int timeoutMillis) implements QuorumMessage {}
 
-    /** Leader to learner: whether it may. */
+    /** Leader to learner: the response to {@link Revalidate}. */
     record Revalidated(long sessionId, boolean valid) implements QuorumMessage {}
 
     /**
@@ -142,6 +146,6 @@ public sealed interface QuorumMessage {
      */
     record LeasesRenewed(List<Long> refused) implements QuorumMessage {}
 
-    /** A packet of a type this version does not know; both sides ignore it. */
+    /** A packet of a type that this version does not support. Both sides ignore it. */
     record Unknown(int type) implements QuorumMessage {}
 }

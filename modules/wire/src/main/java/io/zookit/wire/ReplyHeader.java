@@ -2,9 +2,9 @@ package io.zookit.wire;
 
 import io.zookit.model.ErrorCode;
 
-/** The 16 bytes before every reply and event: xid, zxid, error (client protocol, record ReplyHeader). */
+/** The 16-byte header of every response and watch event: xid, zxid and error code (the ReplyHeader record). */
 public final class ReplyHeader {
-    /** Bytes of a header. */
+    /** The length of a header. */
     public static final int BYTES = 16;
 
     private ReplyHeader() {}
@@ -12,9 +12,9 @@ public final class ReplyHeader {
     /**
      * Writes a header.
      *
-     * @param xid the client's number of the request, or one of {@link Xid}
-     * @param zxid the last zxid applied, or the one the protocol prescribes for this reply
-     * @param error {@link ErrorCode#OK} when a body follows; an error reply ends here
+     * @param xid the client's request number, or a constant of {@link Xid}
+     * @param zxid the last applied zxid, or the one that the protocol prescribes for this response
+     * @param error {@link ErrorCode#OK} if a body follows; an error response has no body
      */
     public static void write(JuteWriter writer, int xid, long zxid, ErrorCode error) {
         writer.writeInt(xid);

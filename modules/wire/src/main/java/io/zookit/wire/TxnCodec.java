@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions as bytes: header, body by type, then optionally the tree's digest. The same bytes go to the log, to learners
- * and into Apache's own files (log format, section "serialized txn").
+ * Encodes and decodes transactions: a header, a type-specific body, and an optional tree digest. The same encoding is
+ * used in the log, in messages to learners, and in Apache ZooKeeper's log files.
  */
 public final class TxnCodec {
     private static final int DIGEST_BYTES = 12;
@@ -22,8 +22,9 @@ public final class TxnCodec {
     /**
      * Writes a transaction.
      *
-     * @param digest the tree's digest after it, of the current version; {@code null} leaves it out, and so does the end of a session
-     *     that lists no paths: it has no body, which only the end of the bytes tells
+     * @param digest the current-version digest of the tree after the transaction, or {@code null} to omit it. It is
+     *     also omitted for a closeSession without a path list, whose missing body can be detected only by the end of
+     *     the record
      */
     public static void write(JuteWriter writer, TxnHeader header, Txn txn, @Nullable Long digest) {
         writer.writeLong(header.sessionId());
@@ -102,7 +103,7 @@ public final class TxnCodec {
     /**
      * Reads a transaction.
      *
-     * @throws WireFormatException when the bytes are no transaction
+     * @throws WireFormatException if the bytes are not a valid transaction
      */
     public static LoggedTxn read(JuteReader reader) {
         long sessionId = reader.readLong();
@@ -138,7 +139,10 @@ public final class TxnCodec {
         };
     }
 
-    /** Apache's servers leave the list out with closeSessionTxn.enabled=false. A digest that follows is no list: that would have two empty paths. */
+    /**
+     * Reads a closeSession body. Apache ZooKeeper omits the path list if closeSessionTxn.enabled=false. A digest in its
+     * place cannot be mistaken for a valid list, because that list would have two empty paths.
+     */
     private static Txn readCloseSession(JuteReader reader) {
         if (reader.remaining() == 0 || (reader.remaining() == DIGEST_BYTES && reader.peekInt() == DIGEST_VERSION)) {
             return new Txn.CloseSession(null);
@@ -172,7 +176,7 @@ public final class TxnCodec {
         return new Txn.Multi(List.copyOf(parts));
     }
 
-    /** A rejected part may keep the body of what it once was: of that, only the first four bytes are looked at. */
+    /** Reads one operation of a multi. A rejected one may keep its original body, of which only four bytes are read. */
     private static Txn readPart(int code, byte[] body) {
         if (code == OpCode.MULTI.code()) {
             throw new WireFormatException("a multi inside a multi");

@@ -1,11 +1,13 @@
 package io.zookit.wire;
 
-/** Bytes that do not have the announced form. It carries no stack trace: bad input is cheap to refuse. */
+/** Thrown when bytes are malformed. It has no stack trace, so rejecting bad input is cheap. */
 public final class WireFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param message what was expected and what was found
+     * Creates the exception.
+     *
+     * @param message describes the expected and the actual input
      */
     public WireFormatException(String message) {
         super(message, null, false, false);

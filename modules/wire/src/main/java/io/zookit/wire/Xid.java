@@ -1,10 +1,10 @@
 package io.zookit.wire;
 
-/** The request numbers with a meaning of their own (client protocol, special xids). Clients count ordinary requests from 1. */
+/** The reserved request numbers (xids) of the client protocol. Clients number ordinary requests from 1. */
 public final class Xid {
     /** A watch event, from server to client. */
     public static final int NOTIFICATION = -1;
-    /** A ping; its reply bears this number whatever the client wrote. */
+    /** A ping. The response has this xid regardless of the xid in the request. */
     public static final int PING = -2;
     /** An auth packet. */
     public static final int AUTH = -4;

@@ -1,16 +1,14 @@
 /**
- * The bytes of ZooKeeper's protocols.
- *
+ * The encodings of ZooKeeper's protocols.
  * <pre>
- *   JuteReader / JuteWriter   primitives, strings, buffers, vectors
- *   ConnectRequest / ConnectResponse, ReplyHeader, Xid   the frames around a client's requests
- *   TxnCodec                  transactions as they are logged and sent to learners
- *   ElectionGreeting / ElectionNotification   what servers say on their election ports
- *   QuorumMessage / QuorumCodec               what leaders and learners say to each other
+ * JuteReader / JuteWriter                              primitives, strings, buffers, vectors
+ * ConnectRequest / ConnectResponse, ReplyHeader, Xid   client handshake and response header
+ * TxnCodec                                             transactions, as logged and sent to learners
+ * ElectionGreeting / ElectionNotification              messages on the election port
+ * QuorumMessage / QuorumCodec                          messages between a leader and its learners
  * </pre>
- *
- * Decoding is total: any bytes give a value or one {@link io.zookit.wire.WireFormatException}, and never allocate more than the
- * bytes that are really there.
+ * Decoding any input either returns a value or throws {@link io.zookit.wire.WireFormatException}. Lengths are checked
+ * against the available bytes before memory is allocated.
  */
 @NullMarked
 package io.zookit.wire;
