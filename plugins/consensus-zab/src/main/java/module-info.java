@@ -1,4 +1,4 @@
-/** Consensus of an ensemble, over sockets. */
+/** The consensus plugin for an ensemble, which runs Zab over TCP. */
 module io.zookit.consensus.zab {
     requires io.zookit.ensemble;
     requires io.zookit.sasl;

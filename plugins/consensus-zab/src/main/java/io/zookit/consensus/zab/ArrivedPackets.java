@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Packets that have come over a link together, and go to the loop as one event. */
+/** A batch of packets that arrived together on a link and are passed to the event loop as one event. */
 final class ArrivedPackets {
-    /** So many that what is done for each event does not count, and so few that a round has an end. */
+    /** The batch size: large enough to amortize the cost of an event, and small enough to keep a cycle short. */
     private static final int PACKETS_MAX = 32;
 
     private final int kilobytesMax;
@@ -18,16 +18,18 @@ final class ArrivedPackets {
     private int kilobytes;
 
     /**
-     * @param kilobytesMax with more data than this it counts as much
+     * Creates an empty batch.
+     *
+     * @param kilobytesMax the upper limit for {@link #kilobytes}, even if the batch is larger
      */
     ArrivedPackets(int kilobytesMax) {
         this.kilobytesMax = kilobytesMax;
     }
 
     /**
-     * Takes what has arrived as a whole, up to a snapshot, which is no packet.
+     * Decodes complete packets until the batch is full or ends with SNAP, which is followed by a raw stream.
      *
-     * @throws io.zookit.wire.WireFormatException when something is no packet; those before it are here
+     * @throws io.zookit.wire.WireFormatException if a packet is malformed; the earlier packets remain in the batch
      */
     void take(ByteBuffer bytes, int dataBytesMax) {
         @Nullable QuorumMessage next;
@@ -42,12 +44,15 @@ final class ArrivedPackets {
             messages.set(last, next);
         } else {
             messages.add(next);
-            // At least one, so that small ones are bounded too.
+            // Charge at least one kilobyte per packet, so that the number of small packets is limited too.
             kilobytes = Math.min(kilobytes + 1 + LinkOutput.bytes(next) / 1024, kilobytesMax);
         }
     }
 
-    /** The protocol has an ACK and a COMMIT for each transaction. The core takes both as watermarks, so of a run it needs only the last one. */
+    /**
+     * Returns whether a message supersedes the previous one. The protocol sends an ACK and a COMMIT per transaction,
+     * but the node treats both as watermarks and needs only the last of a consecutive run.
+     */
     private static boolean covers(QuorumMessage next, QuorumMessage before) {
         if (next instanceof QuorumMessage.Ack ack && before instanceof QuorumMessage.Ack earlier) {
             return isNextTransaction(ack.zxid(), earlier.zxid());
@@ -57,7 +62,7 @@ final class ArrivedPackets {
                 && isNextTransaction(commit.zxid(), earlier.zxid());
     }
 
-    /** Counter 0 is no transaction: its ACK answers NEWLEADER. */
+    /** Returns whether two zxids are consecutive transactions. Counter 0 is excluded: its ACK is for NEWLEADER. */
     private static boolean isNextTransaction(long zxid, long before) {
         return zxid == before + 1 && Zxid.counter(before) != 0 && Zxid.counter(zxid) != 0;
     }
@@ -66,17 +71,17 @@ final class ArrivedPackets {
         return messages;
     }
 
-    /** What they count among all that was read and not handled. */
+    /** Returns the size that this batch is charged against the link's limit on unprocessed input. */
     int kilobytes() {
         return kilobytes;
     }
 
-    /** Whether there may be more that has arrived. */
+    /** Returns whether the batch is full, in which case more packets may already be buffered. */
     boolean isFull() {
         return messages.size() >= PACKETS_MAX || kilobytes >= PACKETS_MAX;
     }
 
-    /** Whether the bytes of a snapshot follow. */
+    /** Returns whether a snapshot stream follows this batch. */
     boolean endWithSnapshot() {
         return !messages.isEmpty() && messages.get(messages.size() - 1) instanceof QuorumMessage.Snap;
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** What has arrived on a link and was not taken yet. Used by the link's reader alone. */
+/** The input buffer of a link. Not thread-safe; used only by the link's reader. */
 final class ByteIntake {
     private static final int BYTES = 64 << 10;
     private static final int KEPT_BYTES_MAX = 1 << 20;
@@ -17,22 +17,24 @@ final class ByteIntake {
         this.in = in;
     }
 
-    /** What has arrived here, and more from elsewhere; this one is used no more. */
+    /**
+     * Returns a buffer that takes over the unread bytes and reads from another stream. Do not use this one afterwards.
+     */
     ByteIntake goingOn(InputStream from) {
         ByteIntake next = new ByteIntake(from);
         next.bytes = bytes;
         return next;
     }
 
-    /** What is there, from position to limit; taking it moves the position. Valid until {@link #more}. */
+    /** Returns the unread bytes; consuming them advances the position. Valid until the next call of {@link #more}. */
     ByteBuffer unread() {
         return bytes;
     }
 
     /**
-     * Waits for more bytes.
+     * Blocks until more bytes have arrived.
      *
-     * @throws EOFException when the peer has ended the link
+     * @throws EOFException if the peer has closed the link
      */
     void more() throws IOException {
         if (bytes.hasRemaining() || bytes.capacity() <= KEPT_BYTES_MAX) {
@@ -50,7 +52,7 @@ final class ByteIntake {
         }
     }
 
-    /** Waits until there are so many bytes. */
+    /** Blocks until at least {@code count} unread bytes are available. */
     ByteBuffer need(int count) throws IOException {
         while (bytes.remaining() < count) {
             more();

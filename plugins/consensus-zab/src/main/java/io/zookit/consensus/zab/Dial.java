@@ -13,17 +13,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens one link to another server. An attempt that began while the network was down is silent for long after the network works again,
- * because the system repeats a lost SYN after ever longer pauses. So a fresh attempt begins each second, in turn to each address of the
- * server, and the first that succeeds counts. The dial fails when each address has failed, or at the end of its time.
+ * Opens one connection to another server. An attempt that started during a network outage can hang long after the
+ * outage has ended, because the operating system retransmits a lost SYN with exponential backoff. A new attempt
+ * therefore starts every second, rotating through the server's addresses, and the first to succeed is used. The dial
+ * fails when every address has failed or the timeout expires.
  */
 final class Dial {
     private static final int PACE_MILLIS = 1000;
 
-    /** The most attempts of one dial. */
+    /** The maximum number of attempts per dial. */
     private static final int ATTEMPTS_MAX = 32;
 
-    /** What an attempt has come to; with neither socket nor failure it asks for a fresh attempt, or tells that the dial is given up. */
+    /** The result of an attempt. With neither socket nor failure, it wakes the dialing thread to retry or to stop. */
     private record Outcome(
             @Nullable Socket socket, @Nullable IOException failure, int target) {
         static final Outcome NEWS = new Outcome(null, null, -1);
@@ -39,9 +40,11 @@ final class Dial {
     private boolean over;
 
     /**
-     * @param role of the threads, for people
-     * @param targets the preferred one first
-     * @param timeoutMillis how long the whole dial may take
+     * Creates a dial.
+     *
+     * @param role the name of its threads
+     * @param targets the addresses, the preferred one first
+     * @param timeoutMillis the timeout for all attempts together
      */
     Dial(
             PeerSockets sockets,
@@ -58,21 +61,22 @@ final class Dial {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** The network works, as far as another link shows: begins a fresh attempt at once. Any thread. */
+    /** Starts a new attempt immediately, because another link shows that the network works. Thread-safe. */
     void again() {
         outcomes.offer(Outcome.NEWS);
     }
 
-    /** Gives up: {@link #open} fails soon. Any thread. */
+    /** Cancels the dial; {@link #open} fails shortly afterwards. Thread-safe. */
     synchronized void close() {
         over = true;
         outcomes.offer(Outcome.NEWS);
     }
 
     /**
-     * Waits for the link.
+     * Blocks until the connection is established.
      *
-     * @throws IOException what the last attempt failed with, or that there is no address, no time left, or no need any more
+     * @throws IOException the failure of the last attempt, or if there is no address, the timeout expired, or the dial
+     *     was canceled
      */
     Socket open() throws IOException {
         try {
@@ -110,7 +114,7 @@ final class Dial {
         throw failure;
     }
 
-    /** Addresses take turns; one that has failed is left out. */
+    /** Selects the next address in round-robin order, skipping those that have failed. */
     private int target(int attempt, BitSet failed) {
         int target = attempt % targets.size();
         while (failed.get(target)) {
@@ -139,7 +143,7 @@ final class Dial {
         return over;
     }
 
-    /** An attempt that comes too late closes what it has opened. */
+    /** Reports the result of an attempt, and closes its socket if it is no longer needed. */
     private synchronized void tell(Outcome outcome) {
         boolean taken = !over && outcomes.offer(outcome);
         if (!taken && outcome.socket() != null) {

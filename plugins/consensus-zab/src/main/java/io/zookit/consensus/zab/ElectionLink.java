@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The link between two election ports once both know who the other is: a reader and a writer, and in between at most one vote that
- * waits, because only the newest is of interest.
+ * An established election connection with a reader thread and a writer thread. At most one vote waits to be sent,
+ * because only the latest matters.
  */
 final class ElectionLink {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLink.class);
 
-    /** Votes that were read and not handled; the reader waits at so many. */
+    /** The maximum number of votes that were read but not yet handled. The reader blocks at this limit. */
     private static final int ARRIVED_MAX = 100;
 
     private final long serverId;
     private final PeerStream stream;
-    /** The newest vote; nothing in it wakes a writer that has to end. */
+    /** The vote to send next. An empty value wakes the writer so that it can exit. */
     private final ArrayBlockingQueue<Optional<ElectionNotification>> newest = new ArrayBlockingQueue<>(1);
 
     private final Semaphore permits = new Semaphore(ARRIVED_MAX);
@@ -40,21 +40,21 @@ final class ElectionLink {
         return serverId;
     }
 
-    /** A vote that was read has been handled. */
+    /** Signals that a received vote has been handled. */
     void handled() {
         permits.release();
     }
 
-    /** Sends a vote, in the place of one that still waits. Called by the loop alone. */
+    /** Queues a vote, replacing any unsent one. Called only on the event loop. */
     void send(ElectionNotification vote) {
         newest.clear();
         newest.offer(Optional.of(vote));
     }
 
     /**
-     * Reads votes until the link ends, and closes it then.
+     * Reads votes until the connection ends, and then closes the link.
      *
-     * @param arrived gets each; {@link #handled} answers it
+     * @param arrived receives each vote; {@link #handled} must be called once for each
      */
     void read(Consumer<ElectionNotification> arrived) {
         ByteIntake intake = stream.intake();
@@ -80,7 +80,9 @@ final class ElectionLink {
         }
     }
 
-    /** What is no vote is ignored: others may know more forms than we do. */
+    /**
+     * Decodes and delivers a vote. A malformed one is ignored, since the peer may use a format that is unknown here.
+     */
     private void offer(ByteBuffer payload, Consumer<ElectionNotification> arrived) throws InterruptedException {
         ElectionNotification vote;
         try {
@@ -116,7 +118,7 @@ final class ElectionLink {
         }
     }
 
-    /** Ends both threads. Any thread. */
+    /** Closes the link, which ends both threads. Thread-safe. */
     void close() {
         if (!closed) {
             closed = true;

@@ -23,18 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links between election ports: one for each other server, and of a pair always the one that the server with the greater id has
- * dialed (election protocol). Either may dial: a server that was dialed by one with a smaller id hangs up and dials back.
+ * Manages the election connections. There is one per peer, and the election protocol keeps the one opened by the server
+ * with the higher id. Either side may connect: a server that accepts a connection from a lower id closes it and
+ * connects back.
  *
- * <p>Owned by the loop; greetings are exchanged on threads of their own.
+ * <p>The state is used only by the event loop. Handshakes run on separate threads.
  */
 final class ElectionLinks {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLinks.class);
 
-    /** Connections whose dialer has not yet said who it is; and those that this server has opened and not greeted. */
+    /** The maximum number of pending handshakes, for incoming and for outgoing connections each. */
     private static final int STRANGERS_MAX = 64;
 
-    /** What the links report; called on the loop. */
+    /** Receives link events on the event loop. */
     interface Events {
         void up(long serverId);
 
@@ -82,7 +83,7 @@ final class ElectionLinks {
         this.events = events;
     }
 
-    /** A member is elsewhere now: what is linked with the old place is given up. */
+    /** Closes the link to a member whose address has changed. */
     void moved(long serverId) {
         drop(serverId);
     }
@@ -95,7 +96,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Sends a vote, if there is a link. */
+    /** Sends a vote if there is a link to the server. */
     void send(long serverId, ElectionNotification vote) {
         ElectionLink link = links.get(serverId);
         if (link != null) {
@@ -103,7 +104,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Sees to a new link, in the place of the one there may be. */
+    /** Starts connecting to a server. The new link replaces any existing one. */
     void connect(long serverId) {
         List<Target> targets = places.election(serverId);
         if (!targets.isEmpty() && !dialing.containsKey(serverId)) {
@@ -132,7 +133,7 @@ final class ElectionLinks {
         }
     }
 
-    // ---- on threads of the greetings
+    // ---- handshake threads
 
     private void dialAndGreet(long serverId, Dial dial) {
         Socket socket;
@@ -158,14 +159,14 @@ final class ElectionLinks {
         }
         try {
             PeerStream stream = gate.opened(socket, serverId);
-            // In one piece: there are servers that read the addresses with a single call.
+            // Use a single write, because some servers read the addresses with a single call.
             stream.output().write(greeting());
             gate.prove(stream, serverId);
             if (serverId < settings.serverId()) {
                 established(serverId, stream);
                 return;
             }
-            // The greater one dials back.
+            // The server with the higher id connects back.
             stream.finish(settings.connectTimeoutMillis());
         } catch (IOException e) {
             LOG.debug("server {} was not greeted: {}", serverId, e.getMessage());
@@ -189,7 +190,7 @@ final class ElectionLinks {
         return writer.toByteArray();
     }
 
-    /** A server has dialed. Called on the listener's thread. */
+    /** Handles an incoming connection. Called on the listener thread. */
     void accepted(Socket socket) {
         if (strangers.add(socket)) {
             threads.start("election-greeting", () -> listen(socket));
@@ -226,7 +227,7 @@ final class ElectionLinks {
         }
     }
 
-    // ---- on the loop
+    // ---- event loop
 
     private void greeted(ElectionGreeting greeting, PeerStream stream) {
         long serverId = greeting.serverId();
@@ -249,7 +250,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Our own configuration says where a member is; only of a stranger the claim is taken. */
+    /** Connects back to a server. The addresses in its greeting are used only if it is not a known member. */
     private void dialBack(long serverId, ElectionGreeting greeting) {
         drop(serverId);
         Dial current = dialing.get(serverId);
@@ -278,7 +279,7 @@ final class ElectionLinks {
         return targets;
     }
 
-    /** Any thread. */
+    /** Registers a link whose handshake is complete. Thread-safe. */
     private void established(long serverId, PeerStream stream) {
         ElectionLink link = new ElectionLink(serverId, stream);
         loop.submit(() -> {
@@ -305,7 +306,7 @@ final class ElectionLinks {
                 older.close();
             }
             events.up(serverId);
-            // Where one server can be reached, others may be as well.
+            // If one server is reachable, the others may be reachable too.
             dialing.values().forEach(Dial::again);
         });
     }
@@ -323,7 +324,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Closes every link. The loop has ended. */
+    /** Closes all links. Called after the event loop has stopped. */
     void close() {
         closed = true;
         for (Dial dial : dialing.values()) {

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where data is missing, the operator speaks by a file and hears by the log. Who knows that nothing was lost leaves the file
- * {@code initialize} in the data directory; the server removes it as soon as it serves.
+ * Implements the operator interface for missing data with a marker file and log messages. An operator who knows that no
+ * data was lost creates the file {@code initialize} in the data directory. The server deletes it as soon as it starts
+ * serving.
  */
 final class EmptyStart implements MissingData {
     private static final Logger LOG = LoggerFactory.getLogger(EmptyStart.class);
@@ -18,7 +19,9 @@ final class EmptyStart implements MissingData {
     private final Path marker;
 
     /**
-     * @param directory holds the data
+     * Creates the interface.
+     *
+     * @param directory the data directory
      */
     EmptyStart(Path directory) {
         this.directory = directory;

@@ -18,17 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the configuration says about the ensemble and this server's place in it.
+ * The configuration of the ensemble and of this server within it.
  *
  * @param serverId this server's id
- * @param membership the ensemble
- * @param zab the numbers of the core
- * @param connectTimeoutMillis how long dialing may take
- * @param bindTriesMax how often a port is tried to be opened, 0 for without end
- * @param listenOnAllAddresses whether the ports are opened on every address of the machine
- * @param standaloneEnabled whether an ensemble may not shrink below two voters
- * @param autocreate whether this server votes without data as long as no other has data
- * @param file the static configuration file; empty for a server that has none
+ * @param membership the configured membership
+ * @param zab the settings of the Zab node
+ * @param connectTimeoutMillis the timeout for connecting to another server
+ * @param bindTriesMax the maximum number of attempts to bind a port, or 0 for no limit
+ * @param listenOnAllAddresses whether the ports are bound on all addresses of the machine
+ * @param standaloneEnabled whether the ensemble must keep at least two voters
+ * @param autocreate whether this server votes without data as long as no other server has data
+ * @param file the static configuration file, or empty if the server has none
  */
 record EnsembleSettings(
         long serverId,
@@ -144,7 +144,7 @@ record EnsembleSettings(
                 AUTOCREATE);
     }
 
-    /** Reads them; the file {@code myid} too, if the configuration does not name the id. */
+    /** Reads the settings, and the file {@code myid} if the configuration has no server id. */
     static EnsembleSettings of(PluginContext context) {
         Settings settings = context.settings();
         Membership membership = membership(settings);
@@ -230,17 +230,17 @@ record EnsembleSettings(
         }
     }
 
-    /** What of it concerns the member, whatever carries it. */
+    /** Returns the settings that do not depend on the transport. */
     MemberSettings member() {
         return new MemberSettings(zab, membership, listenOnAllAddresses, standaloneEnabled, autocreate);
     }
 
-    /** How long a peer may be silent in the middle of something. */
+    /** Returns how long a peer may be silent during an exchange ({@code syncLimit}). */
     int silenceMillis() {
         return (int) Math.min((long) zab.tickTimeMillis() * zab.syncLimitTicks(), Integer.MAX_VALUE);
     }
 
-    /** How long a transfer of the whole state may stand still. */
+    /** Returns how long a snapshot transfer may make no progress ({@code initLimit}). */
     int transferMillis() {
         return (int) Math.min((long) zab.tickTimeMillis() * zab.initLimitTicks(), Integer.MAX_VALUE);
     }

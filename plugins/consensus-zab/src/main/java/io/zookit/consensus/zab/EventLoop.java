@@ -12,44 +12,46 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which thread owns the node and everything around it that is not said to belong to another one. Events are taken in rounds, one
- * round after the other, and the end of a round is when links are written.
+ * The event loop of the consensus, which serializes access to the Zab node and all state around it that is not
+ * documented as belonging to another thread. Events are processed in cycles, one cycle at a time, and the links are
+ * written at the end of each cycle.
  *
- * <p>The owner is the thread that has the turn. A thread that reads a link takes it for what it has read, so that a lone write wakes no other thread
- * on its way; if another thread has the turn, that one takes these events as well. The loop has one thread of its own, for time and for events of
- * threads that have other things to do.
+ * <p>A cycle runs on whichever thread holds the loop's lock, {@code turn}. A link's reader takes the lock to process
+ * the packets that it has read, so a single write wakes no other thread. If another thread holds the lock, that thread
+ * processes these events too. The loop also has a dedicated thread, for timers and for events from threads that cannot
+ * run a cycle.
  *
- * <p>The queue has no bound of its own: readers of links wait for permits, the pipeline has its credits, and the rest are answers to what
- * the owner has asked for.
+ * <p>The queue is unbounded because its producers are bounded: link readers by permits, the pipeline by its credits,
+ * and all other events are completions of work that the loop has requested.
  */
 final class EventLoop {
-    /** The most events of a round: bounds what waits to be written. */
+    /** The maximum number of events per cycle, which limits the output waiting to be written. */
     private static final int ROUND_EVENTS_MAX = 1024;
 
-    /** The most rounds that a thread takes before it goes on with what it is there for. */
+    /** The maximum number of consecutive cycles that a thread runs before it returns to its own work. */
     private static final int VISIT_ROUNDS_MAX = 16;
 
     private static final long LONGEST_WAIT_MILLIS = 60_000;
 
-    /** How long the loop's thread leaves a round that is due to the thread that has the turn. */
+    /** How long the dedicated thread sleeps when a cycle is due but another thread holds the lock. */
     private static final long BUSY_WAIT_MILLIS = 10;
 
-    /** What the loop drives. */
+    /** The callbacks that the loop invokes in each cycle. */
     interface Driven {
-        /** Time has passed, perhaps; called at the beginning of each round. */
+        /** Called at the start of each cycle with the current time. */
         void beginRound(long nowMillis);
 
-        /** Everything of this round was handled. */
+        /** Called after all events of the cycle have been handled. */
         void endRound();
 
-        /** When a round is needed without an event. */
+        /** Returns when the next cycle is due if no event arrives. */
         long nextDeadlineMillis();
 
-        /** The round is over, and the calling thread has the turn no more. */
+        /** Called after the cycle, once the calling thread has released the lock. */
         void released();
     }
 
-    /** An event that never waits. */
+    /** Marks an event that never blocks. */
     private record Asked(Runnable event) implements Runnable {
         @Override
         public void run() {
@@ -62,23 +64,25 @@ final class EventLoop {
     private final Driven driven;
     private final Consumer<Throwable> fatal;
 
-    /** Has a permit when no thread has the turn. There is none before {@link #run} and after it. */
+    /** The lock for running a cycle. It has no permit before {@link #run} starts or after it returns. */
     private final Semaphore turn = new Semaphore(0);
-    /** The thread of the loop while it sleeps, or is about to; a thread that has something for it then wakes it. */
+    /** The dedicated thread while it is parked or about to park, so that other threads can wake it. */
     private final AtomicReference<@Nullable Thread> sleeper = new AtomicReference<>();
 
-    /** Until when the thread of the loop sleeps. */
+    /** The time until which the dedicated thread is parked. */
     private volatile long sleepsUntilMillis = Long.MIN_VALUE;
-    /** When a round is needed without an event, as the last round has left it. */
+    /** The time at which the next cycle is due without an event, as computed by the last cycle. */
     private volatile long deadlineMillis = Long.MIN_VALUE;
 
-    /** The thread that is in {@link #take}. Each thread asks for itself alone, so that it sees what it has written. */
+    /** The thread that is in {@link #take}. Not volatile, because a thread only compares it with itself. */
     private @Nullable Thread taker;
 
     private volatile boolean stopped;
 
     /**
-     * @param fatal gets a bug of ours that ended the loop
+     * Creates the loop.
+     *
+     * @param fatal receives an unexpected exception that has stopped the loop
      */
     EventLoop(ServerClock clock, Driven driven, Consumer<Throwable> fatal) {
         this.clock = clock;
@@ -86,26 +90,26 @@ final class EventLoop {
         this.fatal = fatal;
     }
 
-    /** Adds an event, and sees to it that a thread takes it. Any thread. */
+    /** Queues an event and ensures that a thread processes it. Thread-safe. */
     void submit(Runnable event) {
         events.add(event);
         workElsewhere();
     }
 
-    /** Has the events that there are taken by another thread. */
+    /** Ensures that another thread processes the queued events. */
     void workElsewhere() {
-        // A thread that has the turn looks once more after it has given it back.
+        // A thread that holds the lock checks the queue again after releasing it.
         if (isFree()) {
             wake();
         }
     }
 
-    /** Adds an event of a thread that calls {@link #work} before it does anything else that may take long. */
+    /** Queues an event without waking a thread. The caller must call {@link #work} before it does anything slow. */
     void add(Runnable event) {
         events.add(event);
     }
 
-    /** Takes the events that there are, unless another thread has the turn, which then takes them. */
+    /** Processes the queued events, unless another thread holds the lock and will process them. */
     void work() {
         for (int rounds = 0; rounds < VISIT_ROUNDS_MAX; rounds++) {
             if (events.isEmpty() || !begin()) {
@@ -118,14 +122,15 @@ final class EventLoop {
         }
     }
 
-    /** Adds an event that never waits: what the server asks for. It is taken by {@link #visit}, or like any other. */
+    /** Queues a non-blocking request from the pipeline. It is processed by {@link #visit} or by any other cycle. */
     void ask(Runnable event) {
         events.add(new Asked(event));
     }
 
     /**
-     * Takes what the server has asked for, up to the first event of another kind: that one may wait for room in the log, and clients wait for the
-     * calling thread. The log thread takes nothing while it is in {@link #take}.
+     * Processes the pipeline's requests on the calling thread, up to the first event of another kind. Such an event may
+     * block on a full log queue, and clients are waiting for this thread. The log thread processes nothing here while
+     * it is in {@link #take}.
      */
     void visit() {
         if (taker != Thread.currentThread() && events.peek() instanceof Asked && begin()) {
@@ -137,10 +142,10 @@ final class EventLoop {
     }
 
     /**
-     * Takes an event on the calling thread if it is the only one; otherwise the event waits like any other. Called by one thread alone: the
-     * log thread, which must not wait for room in the log, as other events may.
+     * Processes an event on the calling thread if no other event is queued, and otherwise queues it. Only the log
+     * thread calls this; it must not run other events, which may block on a full log queue.
      *
-     * @param here asked by the owner: whether this thread may take it
+     * @param here evaluated with the lock held; whether the calling thread may process the event
      */
     void take(Runnable event, BooleanSupplier here) {
         if (begin()) {
@@ -158,13 +163,13 @@ final class EventLoop {
         submit(event);
     }
 
-    /** Ends the loop after the event it is at. Any thread. */
+    /** Stops the loop after the current event. Thread-safe. */
     void stop() {
         stopped = true;
         wake();
     }
 
-    /** Runs until it is stopped. No thread has the turn any more when this returns. */
+    /** Runs the dedicated thread until the loop is stopped. When this returns, no thread is running a cycle. */
     void run() {
         turn.release();
         while (!stopped) {
@@ -185,13 +190,13 @@ final class EventLoop {
         return !stopped && turn.tryAcquire();
     }
 
-    /** The caller has the turn, and has it no more when this returns. */
+    /** Runs one cycle. The caller must hold the lock, which is released before this method returns. */
     private void round(@Nullable Runnable first, int eventsMax, boolean askedOnly) {
         handle(first, eventsMax, askedOnly);
         driven.released();
     }
 
-    /** Called by the thread that has the turn. */
+    /** Returns the next event to process, or {@code null}. The caller must hold the lock. */
     private @Nullable Runnable next(boolean askedOnly) {
         return askedOnly && !(events.peek() instanceof Asked) ? null : events.poll();
     }
@@ -225,7 +230,7 @@ final class EventLoop {
         }
     }
 
-    /** Sleeps unless there is something to do by now: a thread that brings it later finds the sleeper. */
+    /** Parks unless there is work. Publishes {@code sleeper} before the last check, so that no wakeup is lost. */
     private void sleep() {
         long until = deadlineMillis;
         long rest = until == Long.MAX_VALUE ? LONGEST_WAIT_MILLIS : until - clock.monotonicMillis();

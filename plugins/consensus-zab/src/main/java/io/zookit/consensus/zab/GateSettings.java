@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How links between servers are protected.
+ * The TLS and SASL settings for connections between servers.
  *
- * @param dialsByTls whether this server opens its links by TLS
- * @param takesTls whether it accepts links by TLS
- * @param takesPlain whether it accepts links without
- * @param needsCertificates whether who opens a link by TLS has to show a certificate
- * @param takesChanges whether changed files of keys and certificates count without a restart
- * @param firstByteMillis how long a server that has opened a link may be silent
- * @param sasl how servers prove who they are; empty when they do not
+ * @param dialsByTls whether outgoing connections use TLS
+ * @param takesTls whether incoming TLS connections are accepted
+ * @param takesPlain whether incoming plaintext connections are accepted
+ * @param needsCertificates whether incoming TLS connections must present a certificate
+ * @param takesChanges whether changed key and certificate files are reloaded without a restart
+ * @param firstByteMillis the timeout for the first byte of an incoming connection
+ * @param sasl the SASL settings, or empty if SASL is disabled
  */
 record GateSettings(
         boolean dialsByTls,

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the classes that a member needs only when its ensemble looks for a leader. Clients wait then, and a class takes up to a millisecond the
- * first time.
+ * Preloads the classes that a member needs only during an election. Clients are waiting at that time, and loading a
+ * class takes up to a millisecond.
  */
 final class LaterClasses {
     private static final Logger LOG = LoggerFactory.getLogger(LaterClasses.class);
@@ -19,9 +19,10 @@ final class LaterClasses {
     private LaterClasses() {}
 
     /**
-     * Loads all classes of some modules.
+     * Loads all classes of the given modules.
      *
-     * @param types one of each module; a class without a module is left alone, since nothing tells the others
+     * @param types one class of each module; a class outside a module layer is skipped, because the classes that belong
+     *     with it cannot be listed
      */
     static void load(Class<?>... types) {
         for (Class<?> type : types) {

@@ -3,7 +3,7 @@ package io.zookit.consensus.zab;
 import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.wire.QuorumMessage;
 
-/** What went over one quorum link, for people. Owned by the loop. */
+/** The traffic counters of one quorum link, for monitoring. Not thread-safe; used only by the event loop. */
 final class LinkCounts {
     private static final long NONE = -1;
 
@@ -14,7 +14,9 @@ final class LinkCounts {
     private long lastZxid = NONE;
 
     /**
-     * @param sinceMillis when the link came up, milliseconds since 1970
+     * Creates the counters.
+     *
+     * @param sinceMillis when the link was established, in milliseconds since the Unix epoch
      */
     LinkCounts(long sinceMillis) {
         this.sinceMillis = sinceMillis;
@@ -36,7 +38,7 @@ final class LinkCounts {
         }
     }
 
-    /** Begins anew. */
+    /** Resets the counters. */
     void reset() {
         received = 0;
         sent = 0;
@@ -45,10 +47,10 @@ final class LinkCounts {
     }
 
     /**
-     * What there is to tell of the observer at the other end.
+     * Returns the statistics of the observer on this link.
      *
-     * @param queued messages that wait to be sent
-     * @param queuedBytes about what they take
+     * @param queued the number of messages waiting to be sent
+     * @param queuedBytes their approximate size
      */
     ObserverFacts facts(String address, long serverId, int queued, long queuedBytes) {
         return new ObserverFacts(

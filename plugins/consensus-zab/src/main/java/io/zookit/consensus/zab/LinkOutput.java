@@ -14,26 +14,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What leaves over the link between a leader and a learner. The packets of a round are written by the loop itself if the connection takes them at
- * once, so that no thread is woken for them. What it does not take, what is long, and everything behind that is left to the link's writer.
+ * The output side of a link between a leader and a learner. The event loop writes a cycle's packets itself if the
+ * socket accepts them without blocking, which avoids waking a thread. The link's writer thread handles whatever the
+ * socket does not accept, bulk transfers, and everything queued behind those.
  */
 final class LinkOutput {
-    /** Packets that wait to be written; the core cuts off a learner long before. */
+    /** The maximum number of queued packets. The node disconnects a slow learner long before this limit. */
     private static final int WAITING_MAX = 1 << 20;
 
-    /** With more data than this a round is left to the writer: the loop has better things to do. */
+    /** The maximum payload that the event loop writes itself in one cycle. Larger output goes to the writer thread. */
     private static final int PROMPT_BYTES_MAX = 64 << 10;
 
     private final PeerStream stream;
     private final LinkedBlockingQueue<Piece> pieces = new LinkedBlockingQueue<>();
-    /** Pieces that the writer was given and has not written. With none of them the loop may write. */
+    /** The number of items that the writer thread has not written yet. The event loop may write only while it is 0. */
     private final AtomicInteger unwritten = new AtomicInteger();
 
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
-    /** What the packets take that wait to be written. */
+    /** The payload size of the queued packets. */
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    /** Where the loop writes down what it sends itself. */
+    /** The encoding buffer for packets that the event loop writes itself. */
     private final JuteWriter prompt = new JuteWriter(1 << 10);
 
     private List<QuorumMessage> round = new ArrayList<>();
@@ -44,22 +45,22 @@ final class LinkOutput {
         this.stream = stream;
     }
 
-    /** What a writer gets to do, in order. */
+    /** A work item for the writer thread. Items are written in order. */
     private sealed interface Piece {
-        /** The packets of one round. */
+        /** The packets of one cycle. */
         record Packets(List<QuorumMessage> messages) implements Piece {}
 
-        /** What is left of a round that was written in part. */
+        /** The remaining bytes of a partially written cycle. */
         record Rest(byte[] bytes, int packets, long dataBytes) implements Piece {}
 
-        /** Something long, written as it is read from the storage. */
+        /** A bulk transfer, written as it is read from the storage. */
         record Stream(Outgoing source) implements Piece {}
 
-        /** Nothing follows: the other side is told so, and hangs up. */
+        /** The end of the output. The writer shuts down its side, and the peer then closes the connection. */
         record End() implements Piece {}
     }
 
-    /** What a packet brings along beside its head. */
+    /** Returns the payload size of a packet, excluding its header. */
     static int bytes(QuorumMessage message) {
         if (message instanceof QuorumMessage.Proposal proposal) {
             return proposal.txn().length;
@@ -71,19 +72,19 @@ final class LinkOutput {
         return message instanceof QuorumMessage.Request request ? request.body().length : 0;
     }
 
-    /** How many packets wait to be written. */
+    /** Returns the number of queued packets. */
     int waiting() {
         return WAITING_MAX - waiting.availablePermits();
     }
 
-    /** What they bring along. */
+    /** Returns the payload size of the queued packets. */
     long waitingBytes() {
         return waitingBytes.get();
     }
 
-    // ---- on the loop
+    // ---- event loop
 
-    /** Adds a packet to this round. */
+    /** Adds a packet to the current cycle. */
     void add(QuorumMessage message) {
         round.add(message);
         roundBytes += bytes(message);
@@ -91,10 +92,10 @@ final class LinkOutput {
     }
 
     /**
-     * Sends the packets of the round, together.
+     * Sends or queues the packets of the current cycle as one batch.
      *
-     * @return whether there was room for them
-     * @throws IOException when the link is broken
+     * @return false if the queue is full
+     * @throws IOException if the connection is broken
      */
     boolean endRound() throws IOException {
         if (round.isEmpty()) {
@@ -133,12 +134,12 @@ final class LinkOutput {
         return bytes;
     }
 
-    /** Sends something long, after what was sent before. The round has ended. */
+    /** Queues a bulk transfer after all earlier output. Call {@link #endRound} first. */
     void add(Outgoing source) {
         give(new Piece.Stream(source));
     }
 
-    /** Nothing more is sent. The round has ended. */
+    /** Queues the end of the output. Call {@link #endRound} first. */
     void finish() {
         give(new Piece.End());
     }
@@ -148,12 +149,12 @@ final class LinkOutput {
         pieces.add(piece);
     }
 
-    // ---- the writer
+    // ---- writer thread
 
     /**
-     * Writes what is left to it until the link is closed, or everything that was sent is written.
+     * Writes queued items until the link is closed or the end of the output is reached.
      *
-     * @return whether the other side was told that nothing follows
+     * @return whether the end was reached and the output was shut down
      */
     boolean write() throws IOException, InterruptedException {
         PacketOutput out = new PacketOutput(stream.output());
@@ -198,7 +199,7 @@ final class LinkOutput {
         }
     }
 
-    /** The link is closed: the writer ends. Any thread. */
+    /** Stops the writer thread because the link is closed. Thread-safe. */
     void close() {
         closed = true;
         give(new Piece.Packets(List.of()));

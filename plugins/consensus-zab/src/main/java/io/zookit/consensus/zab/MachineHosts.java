@@ -8,14 +8,14 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
 
-/** The names that this machine can look up, and its own addresses. */
+/** Resolves host names with the system resolver and identifies this machine's addresses. */
 final class MachineHosts implements Hosts {
     @Override
     public Set<InetAddress> addresses(String host) {
         try {
             return Set.copyOf(List.of(InetAddress.getAllByName(host)));
         } catch (UnknownHostException unknown) {
-            // A name that is known elsewhere, or not yet known here.
+            // The name may resolve only on other machines, or only later.
             return Set.of();
         }
     }

@@ -15,22 +15,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the members that other servers go by, as their votes tell, with those of this server. Two that differ in one version were
- * configured differently, and may each count a quorum of their own: that is said once for each server and text. Owned by the loop.
+ * Detects misconfigured servers by comparing the membership in their votes with this server's. Two memberships that
+ * differ but have the same version were configured differently, and could each form their own quorum. This is logged
+ * once for each server and text. Not thread-safe; used only by the event loop.
  */
 final class MemberComparison {
     private static final Logger LOG = LoggerFactory.getLogger(MemberComparison.class);
 
     private final MemberPlaces places;
 
-    /** The last text of each server. */
+    /** The last configuration text received from each server. */
     private final Map<Long, byte[]> seen = new HashMap<>();
 
     MemberComparison(MemberPlaces places) {
         this.places = places;
     }
 
-    /** A vote has come. Only members are listened to: a stranger may have any list. */
+    /** Checks the membership in a vote. Votes from non-members are skipped, since they may have any membership. */
     void compare(long serverId, byte @Nullable [] config) {
         Membership ours = places.standing().membership();
         if (config == null || ours.member(serverId) == null || Arrays.equals(config, seen.put(serverId, config))) {
@@ -51,7 +52,7 @@ final class MemberComparison {
         }
     }
 
-    /** What matters to a quorum. Where clients connect each server may say for itself. */
+    /** Lists the differences that affect a quorum. Client addresses may differ between servers and are ignored. */
     static List<String> differences(Membership ours, Membership theirs) {
         List<String> differences = new ArrayList<>();
         Set<Long> ids = new TreeSet<>(ours.members().keySet());

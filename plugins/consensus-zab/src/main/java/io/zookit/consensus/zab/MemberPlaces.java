@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Where the servers are, by the newest that is known of the ensemble. Any thread. */
+/** Looks up the addresses of servers in the latest known membership. Thread-safe. */
 final class MemberPlaces {
     private final EnsembleSettings settings;
     private final LatestStanding standing;
@@ -26,17 +26,17 @@ final class MemberPlaces {
         return standing.now();
     }
 
-    /** The election ports of a server, the preferred one first; nothing for one that is unknown. */
+    /** Returns a server's election addresses, the preferred one first; empty for an unknown server. */
     List<Target> election(long serverId) {
         return targets(serverId, Member.Address::electionPort);
     }
 
-    /** Its quorum ports. */
+    /** Returns a server's quorum addresses. */
     List<Target> quorum(long serverId) {
         return targets(serverId, Member.Address::quorumPort);
     }
 
-    /** What counts first, then what is under way: the server may be at either place already. */
+    /** Lists the addresses of the active and then of the proposed membership, since the server may be at either. */
     private List<Target> targets(long serverId, ToIntFunction<Member.Address> port) {
         Standing now = standing.now();
         Membership proposed = now.proposed();
@@ -54,13 +54,13 @@ final class MemberPlaces {
         }
     }
 
-    /** The hosts of a server, as its lines have them; those of all members for one that is unknown. */
+    /** Returns the hosts in a server's {@code server.N} lines, or those of all members if the server is unknown. */
     List<String> hosts(long serverId) {
         List<String> hosts = hostsOf(election(serverId));
         return hosts.isEmpty() ? hosts() : hosts;
     }
 
-    /** The hosts of all members, also of those that are under way, and of those that the configuration names. */
+    /** Returns the hosts of the active, the proposed and the configured membership. */
     List<String> hosts() {
         Standing now = standing.now();
         Set<String> hosts = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ final class MemberPlaces {
         }
     }
 
-    /** The hosts of this server. */
+    /** Returns this server's hosts. */
     List<String> ownHosts() {
         return hostsOf(election(settings.serverId()));
     }
@@ -86,14 +86,14 @@ final class MemberPlaces {
         return targets.stream().map(Target::host).distinct().toList();
     }
 
-    /** This server itself; one that is no member yet, or no more, as its own configuration has it. */
+    /** Returns this server's entry in the active membership, or in its configuration if it is not a member. */
     @Nullable
     Member self() {
         Member self = standing.now().membership().member(settings.serverId());
         return self != null ? self : settings.membership().member(settings.serverId());
     }
 
-    /** Where this server listens for others, by one of its ports; an empty host stands for every address. */
+    /** Returns the addresses on which this server listens for one kind of port. An empty host means all addresses. */
     Set<Target> listening(ToIntFunction<Member.Address> port) {
         Set<Target> targets = new LinkedHashSet<>();
         Member self = self();

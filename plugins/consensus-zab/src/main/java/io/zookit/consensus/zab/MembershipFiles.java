@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configuration files of a server whose ensemble changes: {@code zoo.cfg.dynamic.<version>} holds the members, and {@code zoo.cfg}
- * names it. A file is whole, old or new, at any time. What an ensemble has agreed on does not depend on them: a server that may not
- * write them goes by what it has stored.
+ * Updates the configuration files after a reconfiguration: {@code zoo.cfg.dynamic.<version>} contains the membership,
+ * and {@code zoo.cfg} refers to it. Each file is replaced atomically. Correctness does not depend on these files: a
+ * server that cannot write them uses the membership stored with its data.
  */
 final class MembershipFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipFiles.class);
@@ -36,13 +36,15 @@ final class MembershipFiles {
     private final Path file;
 
     /**
-     * @param file the static file, {@code zoo.cfg}
+     * Creates the writer.
+     *
+     * @param file the static configuration file, {@code zoo.cfg}
      */
     MembershipFiles(Path file) {
         this.file = file;
     }
 
-    /** The version a dynamic file has by its name: the hexadecimal number at its end, 0 when there is none. */
+    /** Returns the version in a dynamic file's name, which is its hexadecimal suffix, or 0 if there is none. */
     static long versionOf(String name) {
         String ending = name.substring(name.lastIndexOf('.') + 1);
         try {
@@ -53,9 +55,10 @@ final class MembershipFiles {
     }
 
     /**
-     * Writes a membership that counts. A failure is said in the log, and does no other harm.
+     * Writes an active membership. A failure is logged and has no other effect.
      *
-     * @param ownClientPort whether the membership says where this server's clients connect: then the static file does not
+     * @param ownClientPort whether the membership contains this server's client address, which is then removed from the
+     *     static file
      */
     void write(Membership membership, boolean ownClientPort) {
         try {
@@ -79,7 +82,7 @@ final class MembershipFiles {
         }
     }
 
-    /** An editor's byte-order mark would make another key of the first one. */
+    /** Removes a byte order mark, which would otherwise become part of the first key. */
     private static String withoutMark(String text) throws IOException {
         if (text.indexOf('\0') >= 0) {
             throw new IOException("it is in UTF-16; save it as plain text");
@@ -92,14 +95,17 @@ final class MembershipFiles {
                 "\n", text.lines().filter(line -> !line.startsWith("version=")).toList());
     }
 
-    /** The static file without what the dynamic one says, and with its name. All else stays as it is written. */
+    /**
+     * Returns the static file with a reference to the dynamic file in place of the keys that it supersedes. All other
+     * lines are preserved.
+     */
     static String pointingTo(Path dynamic, String text, boolean ownClientPort) {
         List<String> kept = new ArrayList<>();
         for (String line : logicalLines(text)) {
             String key = key(line);
             boolean gone = key.equals(DYNAMIC_KEY)
                     || key.matches("(server|group|weight)\\.[0-9]+")
-                    // The members' line says the role, and a later one may say another.
+                    // The server line defines the role, and a later reconfiguration may change it.
                     || key.equals("peerType")
                     || key.equals("consensus.zab.peerType")
                     || (ownClientPort && (key.equals("clientPort") || key.equals("clientPortAddress")));
@@ -111,7 +117,9 @@ final class MembershipFiles {
         return String.join("", kept);
     }
 
-    /** Lines with their ends; one that ends with a backslash goes on in the next. */
+    /**
+     * Splits text into logical lines with their terminators. A line that ends with a backslash continues on the next.
+     */
     private static List<String> logicalLines(String text) {
         List<String> lines = new ArrayList<>();
         StringBuilder open = new StringBuilder();
@@ -155,10 +163,10 @@ final class MembershipFiles {
         return escaped.toString();
     }
 
-    /** Write, force, rename, force the directory: after a crash the old file is there, or the new one. */
+    /** Replaces a file atomically: writes and syncs a temporary file, renames it, and syncs the directory. */
     private void replace(Path target, String text) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        // One that a crash has left would keep its own permissions.
+        // A temporary file left by a crash would keep its old permissions.
         Files.deleteIfExists(temporary);
         try (FileChannel channel = FileChannel.open(
                 temporary, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions())) {
@@ -178,8 +186,8 @@ final class MembershipFiles {
     }
 
     /**
-     * Those of the static file, where files have any: it may hold passwords, and so may its copies. A file has them from the moment it is
-     * made.
+     * Returns the static file's POSIX permissions, if supported, to apply when a file is created. The static file and
+     * its copies may contain passwords.
      */
     private FileAttribute<?>[] permissions() throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);

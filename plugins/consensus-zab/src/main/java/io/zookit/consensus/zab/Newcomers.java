@@ -6,8 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Connections of which it is not known yet whose they are. There is room for a number of them: then the oldest is cut off for the next one. A
- * member says who it is within milliseconds, so it is the silent that go, however many there are and however slowly they talk. Safe for all threads.
+ * Limits the number of connections with a pending handshake. At the limit, the oldest is closed to admit a new one. A
+ * member completes its handshake within milliseconds, so the evicted connections are the idle or slow ones, however
+ * many there are. Thread-safe.
  */
 final class Newcomers {
     private final int max;
@@ -19,9 +20,9 @@ final class Newcomers {
     }
 
     /**
-     * Takes one in.
+     * Adds a connection.
      *
-     * @return false when this server is stopping; then the connection is closed
+     * @return false if this server is stopping; the connection is then closed
      */
     synchronized boolean add(Socket socket) {
         if (closed) {
@@ -29,7 +30,7 @@ final class Newcomers {
             return false;
         }
         if (sockets.size() >= max) {
-            // Those for which there was no thread.
+            // Remove the sockets that were closed because no thread could be started for them.
             sockets.removeIf(Socket::isClosed);
         }
         if (sockets.size() >= max) {
@@ -40,12 +41,12 @@ final class Newcomers {
         return sockets.add(socket);
     }
 
-    /** It is known whose connection it is, or the connection is closed. */
+    /** Removes a connection whose handshake has completed or failed. */
     synchronized void remove(Socket socket) {
         sockets.remove(socket);
     }
 
-    /** Closes all there are, and each that comes. */
+    /** Closes all current connections and any that are added later. */
     synchronized void close() {
         closed = true;
         for (Socket socket : sockets) {

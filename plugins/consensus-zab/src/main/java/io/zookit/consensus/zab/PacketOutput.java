@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** Packets, and raw bytes between them, gathered so that few large pieces are written. Used by one link's writer. */
+/**
+ * Buffers packets and raw bytes so that they are sent in a few large writes. Not thread-safe; used only by one link's
+ * writer.
+ */
 final class PacketOutput implements TransferOutput {
     private static final int PIECE_BYTES = 256 << 10;
 

@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one place where connections to other servers are opened and accepted as far as their protection goes: here a socket becomes a
- * {@link PeerStream}. Waits for the other side, so it is called by threads that may. Safe for all threads.
+ * Applies TLS and SASL to all connections between servers, turning a socket into a {@link PeerStream}. The handshakes
+ * block, so they must run on threads that may wait for the peer. Thread-safe.
  */
 final class PeerGate {
     private static final Logger LOG = LoggerFactory.getLogger(PeerGate.class);
 
-    /** The first byte of a handshake by TLS. What servers say first without it begins otherwise. */
+    /** The first byte of a TLS handshake. No plaintext first message between servers starts with it. */
     private static final int HANDSHAKE = 22;
 
     private final GateSettings settings;
@@ -55,10 +55,10 @@ final class PeerGate {
     }
 
     /**
-     * Reads the settings, and the files they name.
+     * Reads the settings and the files that they refer to.
      *
-     * @param answerMillis how long another server may take for each answer
-     * @throws io.zookit.spi.SettingException when they cannot be used
+     * @param answerMillis the timeout for each response from the peer
+     * @throws io.zookit.spi.SettingException if the settings or files are invalid
      */
     static PeerGate of(PluginContext context, MemberPlaces places, int answerMillis) {
         GateSettings settings = GateSettings.read(context.settings());
@@ -77,7 +77,7 @@ final class PeerGate {
         return tls == null ? Optional.empty() : tls.nameMismatch(places.ownHosts());
     }
 
-    /** Begins to look at the files, which may change. */
+    /** Starts monitoring the key and certificate files. */
     void start(PeerThreads threads) {
         PeerTls files = tls;
         if (files != null) {
@@ -104,7 +104,7 @@ final class PeerGate {
         closed.countDown();
     }
 
-    /** What everyone who reaches the ports may do, as a clause; empty when only members get in. */
+    /** Returns a phrase for the warning about unprotected ports, or empty if all peers must authenticate. */
     Optional<String> openness() {
         boolean byCertificate = !settings.takesPlain() && settings.needsCertificates();
         if (byCertificate || (sasl != null && sasl.demands())) {
@@ -119,16 +119,16 @@ final class PeerGate {
                         : "WITHOUT AUTHENTICATION OR ENCRYPTION");
     }
 
-    /** Whether an accepted connection is ready as it is. */
+    /** Returns whether an accepted connection needs neither a TLS nor a SASL handshake. */
     boolean isOpen() {
         return tls == null && sasl == null;
     }
 
     /**
-     * Protects a connection that this server has opened.
+     * Performs the TLS handshake on an outgoing connection, if configured.
      *
-     * @param socket stays the caller's to close when this fails
-     * @param serverId the server that it should lead to
+     * @param socket the connection; the caller must close it on failure
+     * @param serverId the expected peer
      */
     PeerStream opened(Socket socket, long serverId) throws IOException {
         if (tls == null || !settings.dialsByTls()) {
@@ -139,7 +139,7 @@ final class PeerGate {
         try {
             SSLSocket secure = tls.dialed(socket, places.hosts(serverId));
             secure.setSoTimeout(0);
-            // By TLS 1.3 the other side judges this server's certificate after the handshake is over here.
+            // With TLS 1.3, the peer validates this server's certificate after the handshake has completed here.
             return new PeerStream(socket, secure, new ByteIntake(new Judged(secure.getInputStream(), socket, other)));
         } catch (IOException refused) {
             throw told(socket, other, refused);
@@ -147,9 +147,9 @@ final class PeerGate {
     }
 
     /**
-     * Protects a connection that another server has opened.
+     * Performs the TLS handshake on an incoming connection, if configured.
      *
-     * @param socket stays the caller's to close when this fails
+     * @param socket the connection; the caller must close it on failure
      */
     PeerStream accepted(Socket socket) throws IOException {
         if (tls == null) {
@@ -180,7 +180,7 @@ final class PeerGate {
         }
     }
 
-    /** Proves to the other side of an opened connection who this server is, where that is configured. */
+    /** Authenticates this server with SASL on an outgoing connection, if configured. */
     void prove(PeerStream stream, long serverId) throws IOException {
         PeerSasl here = sasl;
         if (here == null) {
@@ -196,7 +196,7 @@ final class PeerGate {
         stream.readTimeoutMillis(0);
     }
 
-    /** Has the other side of an accepted connection prove who it is, where that is configured. */
+    /** Authenticates the peer of an incoming connection with SASL, if configured. */
     void ask(PeerStream stream) throws IOException {
         PeerSasl here = sasl;
         if (here == null) {
@@ -227,7 +227,7 @@ final class PeerGate {
         return new IOException(reason, refused);
     }
 
-    /** What comes from a server that may yet refuse this one. */
+    /** An input stream that reports a TLS failure before the first successful read as a rejected handshake. */
     private final class Judged extends FilterInputStream {
         private final Socket socket;
         private final String other;

@@ -6,7 +6,7 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The links of this server's member: sockets of both kinds of port. */
+/** Implements a member's links with the election and quorum connections. */
 record PeerLinks(ElectionLinks elections, QuorumLinks quorum) implements MemberLinks {
     @Override
     public void sendVote(long serverId, ElectionNotification vote) {

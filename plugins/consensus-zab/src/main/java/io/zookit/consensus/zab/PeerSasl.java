@@ -21,11 +21,11 @@ import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SASL between servers (quorum protocol): who has opened a connection proves who it is, in a few packets before anything else on the quorum
- * port, and after the greeting on the election port. Safe for all threads.
+ * SASL authentication between servers. The server that opened a connection authenticates itself, before any other
+ * message on the quorum port and after the greeting on the election port. Thread-safe.
  */
 final class PeerSasl {
-    /** What both sides of DIGEST-MD5 know each other by (quorum protocol). */
+    /** The DIGEST-MD5 protocol and server names that the quorum protocol prescribes. */
     private static final String PROTOCOL = "zookeeper-quorum";
 
     private static final String SERVER_NAME = "zk-quorum-sasl-md5";
@@ -35,9 +35,9 @@ final class PeerSasl {
     private static final int FAILURE = -1;
 
     private static final int ROUNDS_MAX = 5;
-    /** Magic, status and the length of the token. */
+    /** The size of the magic number, the status and the token length. */
     private static final int HEAD_BYTES = 16;
-    /** Kerberos tickets of users with many groups have some ten kilobytes. */
+    /** The maximum token size. A Kerberos ticket of a user with many groups can have tens of kilobytes. */
     private static final int TOKEN_BYTES_MAX = 1 << 18;
 
     private static final byte[] NOTHING = {};
@@ -53,9 +53,9 @@ final class PeerSasl {
     }
 
     /**
-     * Reads the sections of the JAAS file, and logs in where they say so.
+     * Reads the JAAS sections and performs the logins that they configure.
      *
-     * @throws io.zookit.spi.SettingException when that fails
+     * @throws io.zookit.spi.SettingException if that fails
      */
     static PeerSasl open(SaslSettings settings, PluginContext context) {
         try {
@@ -89,16 +89,16 @@ final class PeerSasl {
                                 + ", which quorum.auth.enableSasl=true needs. Add it to the JAAS file"));
     }
 
-    /** Whether everyone who opens a connection has to prove who it is. */
+    /** Returns whether every incoming connection must authenticate. */
     boolean demands() {
         return settings.demands();
     }
 
     /**
-     * Proves to a server that this one has opened a connection to who this one is.
+     * Authenticates this server on an outgoing connection.
      *
-     * @param host of the other server
-     * @throws SaslException when the other server refuses it, or is itself not the one it should be
+     * @param host the peer's host
+     * @throws SaslException if the peer rejects this server or is not the expected server
      */
     void prove(PeerStream stream, String host) throws IOException {
         if (!settings.proves()) {
@@ -121,10 +121,10 @@ final class PeerSasl {
     }
 
     /**
-     * Has a server that has opened a connection prove who it is.
+     * Authenticates the peer of an incoming connection.
      *
-     * @param hosts where members are: a Kerberos name has to be for one of them
-     * @throws IOException when it does not, and has to
+     * @param hosts the members' hosts; a Kerberos principal must belong to one of them
+     * @throws IOException if the connection fails, or if authentication is required and fails
      */
     void ask(PeerStream stream, Collection<String> hosts) throws IOException {
         try {
@@ -148,7 +148,7 @@ final class PeerSasl {
             ByteBuffer bytes = stream.intake().need(Long.BYTES);
             return bytes.getLong(bytes.position()) == QuorumAuthPacket.MAGIC;
         } catch (EOFException greetedOnly) {
-            // A smaller server greets the election port of a greater one, and hangs up.
+            // A server with a lower id may send only the election greeting and then disconnect.
             return false;
         }
     }
@@ -172,7 +172,7 @@ final class PeerSasl {
         throw new SaslException("there is no end after " + ROUNDS_MAX + " rounds");
     }
 
-    /** A principal without a host is nobody's server. */
+    /** Returns whether a principal's host is a member's. A principal without a host is not a server. */
     private static boolean isMember(String principal, Collection<String> hosts) {
         String[] parts = principal.split("[/@]", -1);
         return parts.length == 3 && hosts.stream().anyMatch(host -> host.equalsIgnoreCase(parts[1]));

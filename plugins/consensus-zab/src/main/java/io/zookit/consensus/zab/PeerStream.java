@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open connection to another server, as bytes. In what way they travel was settled where the connection was opened or accepted
- * ({@link PeerGate}); the threads that read and write here need not know. One thread reads, one writes, any may close.
+ * The byte stream of an open connection to another server. It hides whether TLS is used, which {@link PeerGate} has
+ * already negotiated. One thread may read and one may write at a time; any thread may close it.
  */
 final class PeerStream implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerStream.class);
@@ -25,9 +25,11 @@ final class PeerStream implements Closeable {
     private final @Nullable PromptChannel channel;
 
     /**
-     * @param socket the system's
-     * @param carrier what turns bytes into those of the socket; the socket itself when they stay as they are
-     * @param intake what was read already, and more from the carrier
+     * Creates a blocking stream.
+     *
+     * @param socket the TCP socket
+     * @param carrier the TLS socket layered on it, or the TCP socket itself for plaintext
+     * @param intake the bytes read so far, followed by the carrier's input
      */
     PeerStream(Socket socket, Socket carrier, ByteIntake intake) throws IOException {
         this.socket = socket;
@@ -45,14 +47,14 @@ final class PeerStream implements Closeable {
         this.channel = channel;
     }
 
-    /** Bytes as they are. */
+    /** Returns a plaintext stream. */
     static PeerStream plain(Socket socket) throws IOException {
         return new PeerStream(socket, socket, new ByteIntake(socket.getInputStream()));
     }
 
     /**
-     * The same connection, in the place of this one, for a thread that may not wait for the other side: {@link #writeNow}. Where bytes are encrypted,
-     * or the socket has no channel, it stays what it is.
+     * Returns a replacement for this stream that supports non-blocking writes with {@link #writeNow}. Returns this
+     * stream if it is encrypted or the socket has no channel.
      */
     PeerStream prompt() throws IOException {
         SocketChannel system = socket.getChannel();
@@ -63,19 +65,19 @@ final class PeerStream implements Closeable {
         return new PeerStream(socket, opened, intake.goingOn(opened.input()));
     }
 
-    /** Whether {@link #writeNow} can be used. */
+    /** Returns whether {@link #writeNow} is supported. */
     boolean isPrompt() {
         return channel != null;
     }
 
-    /** Writes as much as the system takes at once, and moves the position so far. Not while another thread writes. */
+    /** Writes as many bytes as possible without blocking, and advances the position. No other thread may be writing. */
     void writeNow(ByteBuffer bytes) throws IOException {
         if (channel != null) {
             channel.writeNow(bytes);
         }
     }
 
-    /** The system's socket, by which others know this connection. */
+    /** Returns the TCP socket, which identifies this connection. */
     Socket socket() {
         return socket;
     }
@@ -84,17 +86,17 @@ final class PeerStream implements Closeable {
         return socket.getRemoteSocketAddress();
     }
 
-    /** What has arrived. For the reader. */
+    /** Returns the input buffer, for the reader. */
     ByteIntake intake() {
         return intake;
     }
 
-    /** For the writer. */
+    /** Returns the output stream, for the writer. */
     OutputStream output() {
         return output;
     }
 
-    /** Bounds how long a read may wait from here; 0 for without end. */
+    /** Sets the timeout for later reads; 0 means no timeout. */
     void readTimeoutMillis(int millis) throws IOException {
         if (channel == null) {
             carrier.setSoTimeout(millis);
@@ -103,16 +105,17 @@ final class PeerStream implements Closeable {
         }
     }
 
-    /** Nothing more will be written: the other side is told. */
+    /** Shuts down the output, which the peer sees as the end of the stream. */
     void endOutput() throws IOException {
         carrier.shutdownOutput();
     }
 
     /**
-     * Closes once the other side has taken everything that was written. Where bytes are encrypted, the other side may have sent some that
-     * were not read here, and a socket that is closed with such bytes takes back what it has written.
+     * Closes the connection without losing output. With TLS, the peer may have sent bytes that are still unread, and
+     * closing such a socket would reset the connection and discard what was written. So this first reads until the peer
+     * closes.
      *
-     * @param patienceMillis how long to wait for the other side at a time
+     * @param patienceMillis the timeout for each read
      */
     void finish(int patienceMillis) {
         try {
@@ -131,7 +134,9 @@ final class PeerStream implements Closeable {
         }
     }
 
-    /** Closes the system's socket at once: what is above it would first wait for a writer that a silent peer holds up. */
+    /**
+     * Closes the TCP socket immediately. Closing the TLS socket would wait for a writer that is blocked on the peer.
+     */
     @Override
     public void close() {
         Sockets.close(socket);

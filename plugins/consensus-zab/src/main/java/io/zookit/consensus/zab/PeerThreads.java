@@ -5,9 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 
-/** The threads of this plugin: started here, remembered while they run, and joined at the end. Safe for all threads. */
+/** Starts and tracks this plugin's threads, and joins them at shutdown. Thread-safe. */
 final class PeerThreads {
-    /** How long the end waits for each thread that may hang in a call of the system. */
+    /** How long shutdown waits for each thread that may be blocked in a system call. */
     private static final long LOOSE_MILLIS = 50;
 
     private final Function<String, ThreadFactory> factories;
@@ -21,7 +21,7 @@ final class PeerThreads {
     /**
      * Starts a thread.
      *
-     * @throws OutOfMemoryError when the system has no thread left, which may be another matter a moment later
+     * @throws OutOfMemoryError if the operating system cannot create a thread, which may be temporary
      */
     Thread start(String role, Runnable work) {
         return start(running, role, work);
@@ -37,7 +37,7 @@ final class PeerThreads {
             started = true;
         } finally {
             if (!started) {
-                // It never ends, so that nothing may wait for it.
+                // A thread that never started never terminates, so it must not be waited for.
                 threads.remove(thread);
             }
         }
@@ -45,17 +45,17 @@ final class PeerThreads {
     }
 
     /**
-     * Starts a thread that waits in a call of the system which nothing can end early. It must hold nothing, end by itself, and mind that the
-     * server may have stopped meanwhile: {@link #join} gives it only a moment.
+     * Starts a thread that may block in an uninterruptible system call. {@link #join} waits for it only briefly, so it
+     * must hold no resources, terminate by itself, and tolerate that the server has already stopped.
      */
     void startLoose(String role, Runnable work) {
         start(loose, role, work);
     }
 
-    /** Waits for the end of all of them; whatever they wait for has been closed. Not called by one of them. */
+    /** Waits for all threads to terminate. Close whatever they block on first. Must not be called by one of them. */
     void join() {
         boolean interrupted = false;
-        // One that ends may have started another one just before.
+        // A terminating thread may just have started another one.
         while (!running.isEmpty()) {
             for (Thread thread : running) {
                 interrupted |= !joined(thread, 0);
@@ -70,7 +70,7 @@ final class PeerThreads {
         }
     }
 
-    /** A thread cannot take itself out: it would live on for a moment, and the end would not wait for it. */
+    /** Removes terminated threads. A thread cannot remove itself, or shutdown would miss it while it is still alive. */
     private static void forgetEnded(Set<Thread> threads) {
         threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED && !thread.isAlive());
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for other servers on one address, on a thread of its own. */
+/** Accepts connections from other servers on one address, on a dedicated thread. */
 final class PortListener {
     private static final Logger LOG = LoggerFactory.getLogger(PortListener.class);
     private static final long RETRY_MILLIS = 1000;
@@ -34,13 +34,16 @@ final class PortListener {
     private volatile @Nullable ServerSocket server;
 
     /**
-     * @param what the port, for people
-     * @param openness how it is open to everyone who reaches it, as a clause; empty when it is not
-     * @param address where to listen; asked again before each try, so that names are resolved anew
-     * @param triesMax how often to try, 0 for without end
-     * @param accepted gets each link; must not block for long. When it finds no thread ({@link OutOfMemoryError}), the link is closed
-     * @param failed told when the address cannot be bound
-     * @param failures tell the operator what does not work for now
+     * Creates the listener.
+     *
+     * @param what the name of the port for log messages
+     * @param openness a phrase for the warning about an unprotected port, or empty if it is protected
+     * @param address supplies the address before each attempt, so that the host name is resolved again
+     * @param triesMax the maximum number of bind attempts, or 0 for no limit
+     * @param accepted receives each connection and must not block for long. If it cannot start a thread
+     *     ({@link OutOfMemoryError}), the connection is closed
+     * @param failed is called if the address cannot be bound
+     * @param failures logs temporary failures
      */
     PortListener(
             String what,
@@ -61,7 +64,7 @@ final class PortListener {
         this.failures = failures;
     }
 
-    /** Binds and accepts until {@link #close}. */
+    /** Binds the port and accepts connections until {@link #close} is called. */
     void run() {
         try {
             ServerSocket bound = bind();
@@ -102,7 +105,7 @@ final class PortListener {
         }
     }
 
-    /** A name service may come up later than this server: that is no reason to give up. */
+    /** Resolves the address, retrying until the listener is closed, because DNS may become available after startup. */
     private @Nullable InetSocketAddress resolved() throws InterruptedException {
         for (boolean said = false; ; said = true) {
             InetSocketAddress wanted = address.get();
@@ -142,8 +145,7 @@ final class PortListener {
                 socket.setTcpNoDelay(true);
                 accepted.accept(socket);
             } catch (IOException | OutOfMemoryError e) {
-                // The error is that of a thread which cannot be started: other threads end, and then there is room for
-                // one.
+                // The error means that no thread could be started. That is temporary, since other threads terminate.
                 if (socket != null) {
                     Sockets.close(socket);
                 }
@@ -159,7 +161,7 @@ final class PortListener {
         return closed.getCount() == 0;
     }
 
-    /** Stops listening. Any thread. */
+    /** Stops listening. Thread-safe. */
     void close() {
         closed.countDown();
         ServerSocket bound = server;

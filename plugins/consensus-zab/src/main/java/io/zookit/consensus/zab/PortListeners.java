@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The ports on which this server listens for others: opened at the start, and others when a reconfiguration moves it. Any thread. */
+/**
+ * Manages the ports on which this server accepts other servers. They are opened at startup, and replaced when a
+ * reconfiguration changes this server's addresses. Thread-safe.
+ */
 final class PortListeners {
     private static final Logger LOG = LoggerFactory.getLogger(PortListeners.class);
 
-    /** A port of one use at one place. */
+    /** A kind of port and its address. */
     private record Place(String what, Target target) {
-        // Written out for the reason of Target.
+        // Written by hand to save startup time, as in Target.
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Place that && what.equals(that.what) && target.equals(that.target);
@@ -44,8 +47,10 @@ final class PortListeners {
     private boolean closed;
 
     /**
-     * @param openness how the ports are open to everyone who reaches them, as a clause; empty when they are not
-     * @param failures tell the operator what does not work for now
+     * Creates the manager.
+     *
+     * @param openness a phrase for the warning about unprotected ports, or empty if they are protected
+     * @param failures logs temporary failures
      */
     PortListeners(
             EnsembleSettings settings,
@@ -63,12 +68,12 @@ final class PortListeners {
     }
 
     /**
-     * Listens wherever this server is.
+     * Listens on this server's current addresses for one kind of port, and closes the listeners on former addresses.
      *
-     * @param what the port, for people
-     * @param port which one
-     * @param accepted gets each link
-     * @param failed told when a port cannot be opened
+     * @param what the name of the port for log messages
+     * @param port selects the port of an address
+     * @param accepted receives each connection
+     * @param failed is called if a port cannot be opened
      */
     synchronized void listen(
             String what, ToIntFunction<Member.Address> port, Consumer<Socket> accepted, Consumer<String> failed) {

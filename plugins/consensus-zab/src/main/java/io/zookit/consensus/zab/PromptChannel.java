@@ -13,11 +13,12 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /**
- * A connection whose system's socket lets no thread wait. So one that may not wait can write what the system takes at once. Threads that may wait do
- * it here, in selectors. One thread reads, one writes at a time, any may close.
+ * A non-blocking socket channel with blocking streams on top. The event loop can write without blocking, while the
+ * reader and writer threads block in selectors. One thread may read and one may write at a time; any thread may close
+ * it.
  */
 final class PromptChannel implements Closeable {
-    /** The most bytes given to the system at a time: it copies them first. */
+    /** The maximum number of bytes per write call, because each call first copies them. */
     private static final int PIECE_BYTES = 64 << 10;
 
     private final SocketChannel channel;
@@ -37,12 +38,12 @@ final class PromptChannel implements Closeable {
         }
     }
 
-    /** Bounds how long a read may wait from here; 0 for without end. */
+    /** Sets the timeout for later reads; 0 means no timeout. */
     void readTimeoutMillis(int millis) {
         readTimeoutMillis = millis;
     }
 
-    /** Writes as much as the system takes at once, and moves the position so far. */
+    /** Writes as many bytes as possible without blocking, and advances the position. */
     void writeNow(ByteBuffer bytes) throws IOException {
         int end = bytes.limit();
         boolean takes = true;
@@ -54,10 +55,10 @@ final class PromptChannel implements Closeable {
         bytes.limit(end);
     }
 
-    /** For a thread that may wait for the other side. */
+    /** Returns a blocking input stream. */
     InputStream input() {
         return new InputStream() {
-            /** The last read took everything that had arrived: it pays to wait before the next one. */
+            /** Whether the last read drained the socket, in which case the next one selects before it reads. */
             private boolean drained;
 
             @Override
@@ -80,7 +81,7 @@ final class PromptChannel implements Closeable {
         };
     }
 
-    /** For a thread that may wait for the other side. */
+    /** Returns a blocking output stream. */
     OutputStream output() {
         return new OutputStream() {
             @Override
@@ -111,10 +112,10 @@ final class PromptChannel implements Closeable {
         }
     }
 
-    /** A thread that waits here is woken. */
+    /** Closes the channel and wakes any blocked thread. */
     @Override
     public void close() throws IOException {
-        // The system's socket is closed only when no selector has it any more.
+        // The socket is released only when it is no longer registered with any selector.
         try (channel) {
             readable.close();
         } finally {

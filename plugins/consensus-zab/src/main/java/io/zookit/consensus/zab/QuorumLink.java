@@ -15,17 +15,20 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The link between a leader and a learner: a reader, a writer, and what waits between them and the loop. */
+/**
+ * A connection between a leader and a learner, with its reader thread, its writer thread, and their queues to and from
+ * the event loop.
+ */
 final class QuorumLink implements TransferLink {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumLink.class);
 
     /**
-     * The most bytes of a packet's data. Logs may hold long transactions of earlier versions, which listed all ephemerals of a session that ended.
-     * Memory is taken as bytes arrive, not as they are announced.
+     * The maximum size of a packet's data. Logs from earlier versions may contain very large transactions that list all
+     * ephemeral znodes of a closed session. Memory is allocated as bytes arrive, not for the announced length.
      */
     private static final int DATA_BYTES_MAX = 512 << 20;
 
-    /** What was read and not handled, in kilobytes; the reader waits at so many, and the other side is held back by TCP. */
+    /** The limit on input that was read but not yet handled. The reader then blocks, and TCP applies backpressure. */
     private static final int ARRIVED_KILOBYTES_MAX = 8 << 10;
 
     private final long name;
@@ -37,21 +40,23 @@ final class QuorumLink implements TransferLink {
     private final LinkCounts counts;
     private final int standstillMillis;
 
-    /** Who takes the stream after a SNAP packet; the reader waits for it there. */
+    /** Passes the consumer of a snapshot stream to the reader, which waits for it after a SNAP packet. */
     private final LinkedBlockingQueue<Incoming> takers = new LinkedBlockingQueue<>();
 
-    /** Has a permit once what the reader waits for is done. */
+    /** Released by {@link #proceed} to let the reader finish a snapshot. */
     private final Semaphore done = new Semaphore(0);
 
-    /** The kilobytes of packets that were handed over and cannot be worked on yet. Owned by the loop. */
+    /** The size of the delivered packets that the member is still buffering. Used only by the event loop. */
     private int keptKilobytes;
 
     private boolean readerEnded;
     private volatile boolean closed;
 
     /**
-     * @param sinceMillis now, milliseconds since 1970
-     * @param standstillMillis how long a leader's snapshot may stand still
+     * Creates the link.
+     *
+     * @param sinceMillis the current time, in milliseconds since the Unix epoch
+     * @param standstillMillis the read timeout while a leader's snapshot is being received
      */
     QuorumLink(long name, PeerStream stream, long sinceMillis, int standstillMillis) {
         this.name = name;
@@ -71,9 +76,9 @@ final class QuorumLink implements TransferLink {
         return stream.peer();
     }
 
-    // ---- on the loop
+    // ---- event loop
 
-    /** Sends a packet with the others of this round. */
+    /** Adds a packet to the output of the current cycle. */
     void send(QuorumMessage message) {
         if (!closed) {
             output.add(message);
@@ -81,12 +86,12 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    /** Tells of the observer at the other end. */
+    /** Returns the statistics of the observer on this link. */
     ObserverFacts observer(long serverId) {
         return counts.facts(String.valueOf(peer()), serverId, waiting(), output.waitingBytes());
     }
 
-    /** How many packets wait to be written. */
+    /** Returns the number of packets waiting to be written. */
     int waiting() {
         return output.waiting();
     }
@@ -95,7 +100,7 @@ final class QuorumLink implements TransferLink {
         return counts;
     }
 
-    /** Sends the packets of the round, together. */
+    /** Sends the packets of the current cycle as one batch. */
     void endRound() {
         try {
             if (!closed && !output.endRound()) {
@@ -118,7 +123,7 @@ final class QuorumLink implements TransferLink {
         output.add(source);
     }
 
-    /** Ends the link after everything sent before. The caller closes it as well, if that takes too long. */
+    /** Ends the link after all earlier output. The caller must close it if that takes too long. */
     void finish() {
         endRound();
         output.finish();
@@ -129,9 +134,10 @@ final class QuorumLink implements TransferLink {
     }
 
     /**
-     * Packets that were read were handed over.
+     * Records that a batch of packets has been delivered.
      *
-     * @param kept whether some have to wait there until {@link #keptAreHandled}
+     * @param kept whether the member is buffering some of them; they then count toward the input limit until
+     *     {@link #keptAreHandled}
      */
     void handled(ArrivedPackets packets, boolean kept) {
         packets.messages().forEach(counts::countReceived);
@@ -142,7 +148,7 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    /** Nothing that was handed over waits any more. */
+    /** Releases the input capacity of the buffered packets, which have now been processed. */
     void keptAreHandled() {
         if (keptKilobytes > 0) {
             permits.release(keptKilobytes);
@@ -150,13 +156,13 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    // ---- threads of the link
+    // ---- reader and writer threads
 
     /**
-     * Reads packets until the link ends, and closes it then.
+     * Reads packets until the connection ends, and then closes the link.
      *
-     * @param arrived gets all that have come together; {@link #handled} answers it
-     * @param rest called before the reader waits for anything: what has arrived is to be worked on
+     * @param arrived receives each batch; {@link #handled} must be called once for each
+     * @param rest is called before the reader blocks, to process the batches delivered so far
      */
     void read(Consumer<ArrivedPackets> arrived, Runnable rest) {
         try {
@@ -165,7 +171,7 @@ final class QuorumLink implements TransferLink {
                 try {
                     packets.take(intake.unread(), DATA_BYTES_MAX);
                 } finally {
-                    // Also those before one that is none.
+                    // Deliver the packets that precede a malformed one too.
                     hand(packets, arrived, rest);
                 }
                 if (packets.endWithSnapshot()) {
@@ -243,9 +249,9 @@ final class QuorumLink implements TransferLink {
     }
 
     /**
-     * On the reader's thread: waits for {@link #proceed}.
+     * Waits on the reader thread for {@link #proceed}.
      *
-     * @throws IOException when the link is closed meanwhile
+     * @throws IOException if the link is closed while waiting
      */
     private void awaitProceed() throws IOException {
         try {
@@ -259,7 +265,7 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    /** Writes what the loop leaves to it until the link is closed. */
+    /** Runs the writer thread until the link is closed or its output has ended. */
     void write() {
         boolean ended = false;
         try {
@@ -275,7 +281,7 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    /** Ends both threads. Any thread. */
+    /** Closes the link, which ends both threads. Thread-safe. */
     void close() {
         if (!closed) {
             closed = true;
@@ -287,22 +293,22 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    /** Wakes a reader that waits for a taker. */
+    /** A placeholder that wakes a reader that is waiting for a snapshot consumer. */
     private static final class Discarding implements Incoming {
         @Override
         public boolean take(ByteBuffer arrived) {
-            // It is there only once the link is closed, and then nothing is read.
+            // Used only after the link is closed, when nothing more is read.
             return true;
         }
 
         @Override
         public void end() {
-            // Nothing was taken.
+            // Nothing was received.
         }
 
         @Override
         public void abandoned() {
-            // No thread waits for it.
+            // No thread needs to be notified.
         }
     }
 }

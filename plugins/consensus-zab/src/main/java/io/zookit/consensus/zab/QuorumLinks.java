@@ -17,20 +17,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The links between quorum ports: those of learners that have dialed, and the one to a leader. Owned by the loop. */
+/**
+ * Manages the quorum connections: the incoming ones from learners and the outgoing one to the leader. Used only by the
+ * event loop, unless a method states otherwise.
+ */
 final class QuorumLinks {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumLinks.class);
 
-    /** The most learners' links at a time, those among them that have not yet said who they are. */
+    /** The maximum number of learner links, including those whose learner has not identified itself yet. */
     private static final int LINKS_MAX = 256;
 
-    /** Connections whose protection is not settled yet. */
+    /** The maximum number of pending TLS or SASL handshakes. */
     private static final int NEWCOMERS_MAX = 64;
 
-    /** How long a link that is to end may take to write what was sent, and its peer to hang up. */
+    /** How long a closing link may take to write its remaining output and be closed by the peer. */
     private static final long ENDING_MILLIS = 1000;
 
-    /** What the links report; called on the loop. */
+    /** Receives link events on the event loop. */
     interface Events {
         void learnerUp(long link);
 
@@ -39,11 +42,13 @@ final class QuorumLinks {
         void down(long link);
 
         /**
-         * @param waiting packets that are still to go the other way
+         * Delivers a packet.
+         *
+         * @param waiting the number of packets queued for sending on this link
          */
         void received(long link, QuorumMessage message, int waiting);
 
-        /** Whether what was received has to wait, because the log is being cut or replaced. */
+        /** Returns whether received packets are being buffered, for example during a log truncation. */
         boolean keepsReceived();
     }
 
@@ -58,10 +63,10 @@ final class QuorumLinks {
     private final Map<Long, QuorumLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
 
-    /** Links that end, and when they are cut. */
+    /** The links that are closing gracefully, with the time at which they are closed forcibly. */
     private final Map<QuorumLink, Long> ending = new HashMap<>();
 
-    /** Sockets on their way to the loop; closed from outside at the end. */
+    /** Sockets that have not reached the event loop yet, tracked so that they can be closed at shutdown. */
     private final Set<Socket> arriving = ConcurrentHashMap.newKeySet();
 
     private final Newcomers newcomers = new Newcomers(NEWCOMERS_MAX);
@@ -94,10 +99,10 @@ final class QuorumLinks {
     }
 
     /**
-     * Tells of observers.
+     * Returns the statistics of observers.
      *
-     * @param serverIds their numbers by the names of their links
-     * @param reset whether what was counted for each begins anew
+     * @param serverIds their server ids, by link id
+     * @param reset whether to reset their counters
      */
     List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
         List<ObserverFacts> all = new ArrayList<>();
@@ -113,7 +118,7 @@ final class QuorumLinks {
         return all;
     }
 
-    /** Sends a packet, if the link is there. */
+    /** Sends a packet if the link is open. */
     void send(long name, QuorumMessage message) {
         QuorumLink link = links.get(name);
         if (link != null) {
@@ -121,7 +126,7 @@ final class QuorumLinks {
         }
     }
 
-    /** Dials the quorum port of a server; the link, or that there is none, is reported. */
+    /** Starts connecting to a server's quorum port. Success or failure is reported as an event. */
     void connect(long name, long serverId) {
         List<Target> targets = places.quorum(serverId);
         Dial dial = new Dial(sockets, threads, clock, "leader-dial", targets, settings.connectTimeoutMillis());
@@ -152,7 +157,7 @@ final class QuorumLinks {
         }
     }
 
-    /** Any thread. */
+    /** Reports a failed connection attempt. Thread-safe. */
     private void undialed(long name) {
         loop.submit(() -> {
             if (dialing.remove(name) != null) {
@@ -161,7 +166,7 @@ final class QuorumLinks {
         });
     }
 
-    /** Any thread. */
+    /** Tracks a socket so that it is closed at shutdown. Thread-safe. */
     private void hold(Socket socket) {
         arriving.add(socket);
         if (closed) {
@@ -169,7 +174,7 @@ final class QuorumLinks {
         }
     }
 
-    /** Any thread. */
+    /** Passes a connection to the event loop. Thread-safe. */
     private void arrive(PeerStream stream, Runnable event) {
         hold(stream.socket());
         loop.submit(() -> {
@@ -188,7 +193,7 @@ final class QuorumLinks {
         }
     }
 
-    /** A server has dialed. Called on the listener's thread. */
+    /** Handles an incoming connection. Called on the listener thread. */
     void accepted(Socket socket) {
         if (gate.isOpen()) {
             admit(socket);
@@ -263,8 +268,8 @@ final class QuorumLinks {
     }
 
     /**
-     * Closes a link, or gives up dialing it; nothing is reported. A learner still gets what was sent to it: it may be the commit that
-     * ends this server's time as leader.
+     * Closes a link or cancels its connection attempt, without reporting an event. Output queued for a learner is still
+     * sent, because it may contain the commit that ends this server's leadership.
      */
     void close(long name, String reason) {
         Dial dial = dialing.remove(name);
@@ -283,7 +288,7 @@ final class QuorumLinks {
         }
     }
 
-    /** Everything of a round was sent. */
+    /** Flushes the output of a cycle, releases processed input, and closes overdue links. */
     void endRound() {
         links.values().forEach(QuorumLink::endRound);
         if (!events.keepsReceived()) {
@@ -300,7 +305,7 @@ final class QuorumLinks {
         }
     }
 
-    /** When a round is needed for links alone. */
+    /** Returns when the next closing link must be closed forcibly. */
     long nextDeadlineMillis() {
         long next = Long.MAX_VALUE;
         for (long deadline : ending.values()) {
@@ -309,10 +314,10 @@ final class QuorumLinks {
         return next;
     }
 
-    /** Closes every link. The loop has ended. */
+    /** Closes all links. Called after the event loop has stopped. */
     void close() {
         closed = true;
-        // First, since the learners look for another leader as soon as they notice.
+        // Close these first, because the learners start an election as soon as they notice.
         for (QuorumLink link : links.values()) {
             link.close();
         }

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How servers prove to each other who they are.
+ * The settings for SASL authentication between servers.
  *
- * @param proves whether this server proves it where it opens a link
- * @param demands whether others have to where they open one to this server
- * @param file the JAAS file; empty for what the program has told the Java runtime
- * @param learnerSection the login for links out
- * @param serverSection the logins for links in
- * @param principal of the other server without its realm; {@code _HOST} stands for its host
- * @param leastPauseMillis between two logins by Kerberos
+ * @param proves whether this server authenticates itself on outgoing connections
+ * @param demands whether incoming connections must authenticate
+ * @param file the JAAS file, or empty to use the JVM's JAAS configuration
+ * @param learnerSection the JAAS section for outgoing connections
+ * @param serverSection the JAAS section for incoming connections
+ * @param principal the peer's Kerberos principal without its realm; {@code _HOST} is replaced by the peer's host
+ * @param leastPauseMillis the minimum interval between Kerberos logins
  */
 record SaslSettings(
         boolean proves,
@@ -66,7 +66,7 @@ record SaslSettings(
         return List.of(ENABLED, PROVES, DEMANDS, FILE, LEARNER, SERVER, PRINCIPAL, PAUSE);
     }
 
-    /** Reads them; empty when servers do not authenticate each other. */
+    /** Reads the settings. Returns empty if SASL is disabled. */
     static Optional<SaslSettings> read(Settings settings) {
         boolean proves = settings.flag(PROVES.name());
         boolean demands = settings.flag(DEMANDS.name());

@@ -3,11 +3,12 @@ package io.zookit.consensus.zab;
 import java.util.concurrent.Executor;
 
 /**
- * What the server asks of the consensus in its rounds. At the end of a round the thread that was in it takes a few such events itself; many are
- * left to the thread of the loop, so that the server goes on meanwhile. Owned by the thread that is in the round.
+ * Passes the pipeline's requests to the event loop. At the end of a pipeline cycle, the state thread processes a small
+ * number of them itself. A larger number is left to the event loop's thread, so that both threads work in parallel. Not
+ * thread-safe; used only by the state thread.
  */
 final class ServerRequests implements Executor {
-    /** A write of one client, and what belongs to it. */
+    /** The most events that the state thread processes itself: one client write and one related event. */
     private static final int FEW = 2;
 
     private final EventLoop loop;
@@ -28,7 +29,7 @@ final class ServerRequests implements Executor {
         }
     }
 
-    /** The end of a round. From the first one on the server is relied on to tell of each. */
+    /** Ends a pipeline cycle. After the first call, the pipeline is expected to call this for every cycle. */
     void roundEnded() {
         saysWhenRoundsEnd = true;
         int events = waiting;

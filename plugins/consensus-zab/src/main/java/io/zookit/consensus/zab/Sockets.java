@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is done with sockets in more than one place. */
+/** Socket utilities. */
 final class Sockets {
     private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
 
     private Sockets() {}
 
-    /** Closes; a failure changes nothing any more. */
+    /** Closes a socket, and only logs a failure. */
     static void close(Closeable socket) {
         try {
             socket.close();
@@ -24,14 +24,14 @@ final class Sockets {
         }
     }
 
-    /** A host and a port, not resolved. */
+    /** An unresolved host and port. */
     record Target(String host, int port) {
-        /** Resolves the name, now. */
+        /** Resolves the host name now. */
         InetSocketAddress resolve() throws UnknownHostException {
             return new InetSocketAddress(InetAddress.getByName(host), port);
         }
 
-        // Written out: the first call of what a record brings along costs a start 20 ms or more.
+        // Written by hand because the first call of a record's generated equals adds 20 ms or more to startup.
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Target that && port == that.port && host.equals(that.host);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The consensus of an ensemble: an {@link EnsembleMember} with threads, sockets and files around it. */
+/** The consensus of an ensemble: runs an {@link EnsembleMember} with real threads, sockets and files. */
 final class ZabConsensus implements EnsembleConsensus {
     private static final Logger LOG = LoggerFactory.getLogger(ZabConsensus.class);
 
@@ -101,7 +101,7 @@ final class ZabConsensus implements EnsembleConsensus {
         listeners.listen("quorum", Member.Address::quorumPort, quorum::accepted, failed);
     }
 
-    // ---- what the server asks for
+    // ---- calls from the server
 
     @Override
     public void propose(long zxid, byte[] record) {
@@ -110,8 +110,8 @@ final class ZabConsensus implements EnsembleConsensus {
 
     @Override
     public void logged(long zxid) {
-        // The log thread goes on with the node only when nothing waits for the log: what the node does may need room
-        // there.
+        // Run the node on the log thread only if no later append is pending, because the node may need capacity in the
+        // log queue.
         loop.take(() -> member.tell(node -> node.appended(zxid)), () -> member.isNewest(zxid));
     }
 
@@ -195,13 +195,15 @@ final class ZabConsensus implements EnsembleConsensus {
         return member.mode();
     }
 
-    /** Our own bug has ended the loop: nothing is promised any more. */
+    /** Stops the member after an unexpected exception has ended the event loop. */
     private void bug(Throwable cause) {
         LOG.error("the consensus has stopped", cause);
         member.broken(cause);
     }
 
-    /** Not to be called on a thread of the consensus, such as from within {@code EnsembleReplica.stopped}. */
+    /**
+     * Stops the consensus. Must not be called on one of its threads, for example from {@code EnsembleReplica.stopped}.
+     */
     @Override
     public void close() {
         listeners.close();
@@ -230,7 +232,7 @@ final class ZabConsensus implements EnsembleConsensus {
         }
     }
 
-    /** The rounds of the loop. */
+    /** The work at the start and end of each event loop cycle. */
     private final class Rounds implements EventLoop.Driven {
         private boolean prepared;
 
@@ -249,7 +251,7 @@ final class ZabConsensus implements EnsembleConsensus {
             }
         }
 
-        /** Now that clients are served. */
+        /** Preloads the classes for the next election, now that this server is serving clients. */
         private void prepare() {
             try {
                 threads.startLoose(
@@ -272,7 +274,7 @@ final class ZabConsensus implements EnsembleConsensus {
         }
     }
 
-    /** The members change: ports, links and the configuration's files follow. */
+    /** Updates the ports, the links and the configuration files after a membership change. */
     private final class MemberEvents implements MembershipListener {
         @Override
         public void changed(Membership before, Membership next) {
@@ -295,7 +297,7 @@ final class ZabConsensus implements EnsembleConsensus {
         }
     }
 
-    /** What election links report. */
+    /** Passes election link events to the node. */
     private final class ElectionEvents implements ElectionLinks.Events {
         @Override
         public void up(long serverId) {
@@ -314,7 +316,7 @@ final class ZabConsensus implements EnsembleConsensus {
         }
     }
 
-    /** What quorum links report. */
+    /** Passes quorum link events to the member. */
     private final class QuorumEvents implements QuorumLinks.Events {
         @Override
         public void learnerUp(long link) {

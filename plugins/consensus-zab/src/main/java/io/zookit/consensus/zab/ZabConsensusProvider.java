@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Provides the consensus of an ensemble, id {@code zab}. */
 public final class ZabConsensusProvider implements ConsensusProvider {
-    /** For the service loader. */
+    /** Creates the provider; called by the service loader. */
     public ZabConsensusProvider() {}
 
     @Override

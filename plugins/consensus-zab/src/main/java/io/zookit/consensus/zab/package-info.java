@@ -1,15 +1,14 @@
 /**
- * The consensus of an ensemble: sockets, threads and files around {@code io.zookit.ensemble}.
- *
+ * The consensus plugin for an ensemble: the sockets, threads and files that drive {@code io.zookit.ensemble}.
  * <pre>
- *   pipeline ──► ZabConsensus ──┐                                ┌──► ElectionLinks ─► ElectionLink    votes
- *   log thread ─────────────────┤► EventLoop ─► EnsembleMember ─►├──► QuorumLinks ─► QuorumLink       packets, transfers
- *   readers of links ───────────┘   one turn                     └──► log thread, storage, pipeline
+ * pipeline ──► ZabConsensus ──┐                                ┌──► ElectionLinks ─► ElectionLink   votes
+ * log thread ─────────────────┤► EventLoop ─► EnsembleMember ─►├──► QuorumLinks ─► QuorumLink       packets, transfers
+ * link readers ───────────────┘  one at a time                 └──► log thread, storage, pipeline
  * </pre>
- *
- * Everything that happens becomes an event in one queue. The thread that has the turn takes the events in rounds, and owns the member
- * meanwhile; often it is the one that has brought them ({@link io.zookit.consensus.zab.EventLoop}). What a round sends to one peer leaves
- * in one write. {@link io.zookit.consensus.zab.ZabConsensus} puts the parts together.
+ * All inputs become events in one queue. The thread that holds the event loop's lock processes them in cycles and has
+ * exclusive access to the member; often it is the thread that queued them ({@link io.zookit.consensus.zab.EventLoop}).
+ * A cycle's output for one peer is sent in one write. {@link io.zookit.consensus.zab.ZabConsensus} assembles the
+ * components.
  */
 @NullMarked
 package io.zookit.consensus.zab;
