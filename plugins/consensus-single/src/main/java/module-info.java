@@ -1,4 +1,4 @@
-/** Consensus of one: what is in the local log counts. */
+/** The consensus plugin for a standalone server. */
 module io.zookit.consensus.single {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads an ensemble of one: a quorum is the server itself, so a transaction is committed as soon as the local log has it. It keeps
- * no thread and no state but its replica.
+ * The consensus of a standalone server. The server is its own quorum, so a transaction is committed as soon as it is
+ * durable in the local log. This class has no thread, and no state other than its replica.
  */
 final class SingleConsensus implements Consensus {
     private volatile @Nullable Replica replica;

@@ -1,4 +1,4 @@
-/** Consensus of one server: a transaction counts when the local log has it. */
+/** The consensus of a standalone server: a transaction is committed once it is durable in the local log. */
 @NullMarked
 package io.zookit.consensus.single;
 
