@@ -1,6 +1,6 @@
 /**
- * The configuration of a server as values that know where they were written. The only module that reads system properties, and
- * it does so in one method: {@link io.zookit.config.Config#processProperties()}.
+ * The server configuration, in which every value records its origin. This is the only module that reads system
+ * properties, which it does in {@link io.zookit.config.Config#processProperties()}.
  */
 module io.zookit.config {
     requires static org.jspecify;

@@ -17,7 +17,7 @@ import static io.zookit.config.ValueForm.text;
 
 import java.util.List;
 
-/** Where the server keeps its data, where clients reach it, and how long it waits for them. */
+/** The basic keys: data directories, client addresses, timeouts and plugin selection. */
 final class BasicKeys {
     static final List<Key> KEYS = List.of(
             file(

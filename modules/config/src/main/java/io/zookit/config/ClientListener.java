@@ -10,13 +10,14 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Where a server listens for its clients. The keys {@code clientPort} and {@code clientPortAddress} may say so, and the server's own
- * line; where both do, the line counts. A server never listens on more addresses than one of them allows.
+ * The address on which a server listens for clients. It can be set by {@code clientPort} and {@code clientPortAddress},
+ * or by the server's own {@code server.N} line, which takes precedence if both are present. The server never listens on
+ * more addresses than either of them allows.
  *
- * @param host a name or an address; empty for all addresses
- * @param port 0 for any free one; empty for none
+ * @param host a host name or address; empty for all addresses
+ * @param port the port, 0 for any free port, or empty for none
  * @param secureHost the host from the server's own line if that line names the secure port; empty for all addresses
- * @param contradiction why keys and line cannot both hold, if they cannot
+ * @param contradiction the problem to report if the keys and the server line conflict
  */
 record ClientListener(
         Optional<String> host, OptionalInt port, Optional<String> secureHost, Optional<Problem> contradiction) {
@@ -24,12 +25,12 @@ record ClientListener(
     private static final List<String> ALL_ADDRESSES = List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     /**
-     * Finds out.
+     * Determines the listen address.
      *
-     * @param entries what is written
-     * @param port the value of {@code clientPort}, if there is one
-     * @param securePort the value of {@code secureClientPort}, if there is one
-     * @param serverId this server's number, if it is known
+     * @param entries the configuration entries, by key
+     * @param port the value of {@code clientPort}, if it is set
+     * @param securePort the value of {@code secureClientPort}, if it is set
+     * @param serverId this server's id, if it is known
      */
     static ClientListener of(
             Map<String, ConfigEntry> entries,
@@ -52,9 +53,9 @@ record ClientListener(
             // The line advertises the secure port, and there is no plaintext port.
             return new ClientListener(Optional.empty(), port, lineHost.or(() -> host), Optional.empty());
         }
-        // An address without a port of its own limits the line too.
+        // If only clientPortAddress is set, it restricts the host for the server line's port.
         OptionalInt ownPort = port.isPresent() ? port : OptionalInt.of(linePort);
-        // Port 0 is for programs that embed a server: any free one, whatever the line says.
+        // Port 0, used by embedded servers, selects any free port regardless of the server line.
         boolean samePort = ownPort.getAsInt() == 0 || ownPort.getAsInt() == linePort;
         boolean sameHost = host.isEmpty() || (lineHost.isPresent() && !differ(host.get(), lineHost.get()));
         if (samePort && sameHost) {
@@ -71,7 +72,10 @@ record ClientListener(
         return alone ? ensemble.members().values().stream().findFirst() : Optional.empty();
     }
 
-    /** Without a number of its own a server cannot know that the line is about it; then its keys count. */
+    /**
+     * Reports a conflict. Without a server id, the server line may describe another server, so the keys take precedence
+     * and the conflict is only a warning.
+     */
     private static Optional<Problem> contradiction(Optional<ConfigEntry> key, Member own, boolean certain) {
         String what = "says something else than " + own.entry().shown() + " about where clients connect. ";
         return key.map(entry -> certain
@@ -80,13 +84,13 @@ record ClientListener(
                         entry, what + "This line counts, because there is no file myid. Make both the same."));
     }
 
-    /** An address, without brackets; nothing when it stands for all. */
+    /** Returns the host without brackets, or empty if it is a wildcard address. */
     static Optional<String> specific(String host) {
         String plain = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         return ALL_ADDRESSES.contains(plain) ? Optional.empty() : Optional.of(plain);
     }
 
-    /** Whether two hosts surely differ. A name is not looked up here, so it may stand for any address. */
+    /** Returns whether two hosts are certainly different. Names are not resolved, so a name may match any address. */
     private static boolean differ(String a, String b) {
         return !a.toLowerCase(Locale.ROOT).equals(b.toLowerCase(Locale.ROOT)) && isAddress(a) && isAddress(b);
     }

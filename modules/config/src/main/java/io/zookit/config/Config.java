@@ -16,11 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The configuration of one server. Immutable; any thread. It is complete even when the text it was read from is not: a value that
- * cannot be used is among the {@link #problems()} and its default stands in for it. A server must not start while there are errors.
+ * The configuration of one server. Immutable and thread-safe. Reading always produces a complete configuration: an
+ * invalid value is reported in {@link #problems()} and replaced by its default. A server must not start if there are
+ * errors.
  */
 public final class Config {
-    /** The host of a client address that is on all addresses of the machine. */
+    /** The wildcard host, which listens on all addresses of the machine. */
     public static final String ALL_ADDRESSES = "0.0.0.0";
 
     static final int SNAP_COUNT_MIN = 2;
@@ -39,7 +40,7 @@ public final class Config {
         this.values = new Values(entries, problems);
         this.ensemble = EnsembleReader.read(entries.values(), values.flag("multiAddress.enabled"), problems);
         this.clients = clients(serverId());
-        // Where the file could not be read, complaints about what it does not say would only hide that.
+        // If the file could not be read, errors about missing keys would only obscure that.
         if (whole) {
             ConfigChecks.check(this, problems);
         }
@@ -47,11 +48,11 @@ public final class Config {
     }
 
     /**
-     * Reads the configuration a server is started with.
+     * Reads the configuration from a server's command-line arguments and system properties.
      *
-     * @param arguments the path of a configuration file; or client port, data directory and, if wanted, the length of a tick in
-     *     milliseconds and the limit of connections from one address
-     * @param systemProperties the properties of the process, see {@link #processProperties()}
+     * @param arguments either the path of a configuration file, or the client port and the data directory, optionally
+     *     followed by the tick time in milliseconds and the connection limit per address
+     * @param systemProperties the system properties, usually from {@link #processProperties()}
      */
     public static Config read(List<String> arguments, Map<String, String> systemProperties) {
         List<Problem> problems = new ArrayList<>();
@@ -82,17 +83,17 @@ public final class Config {
     }
 
     /**
-     * Reads a text in the form of a configuration file.
+     * Parses text in the format of a configuration file.
      *
-     * @param file the name for messages
-     * @param text all of it; a {@code dynamicConfigFile} it names is not read
+     * @param file the file name to use in messages
+     * @param text the complete content; a {@code dynamicConfigFile} that it names is not read
      */
     public static Config parse(String file, String text, Map<String, String> systemProperties) {
         List<Problem> problems = new ArrayList<>();
         return new Config(PropertiesText.read(file, text, problems), systemProperties, problems, true);
     }
 
-    /** The configuration of an embedded server; see {@link #builder()}. */
+    /** Returns the configuration of an embedded server with the given keys and values. See {@link #builder()}. */
     public static Config of(Map<String, String> entries) {
         Builder builder = builder();
         new TreeMap<>(entries).forEach(builder::set);
@@ -100,14 +101,14 @@ public final class Config {
     }
 
     /**
-     * Begins the configuration of an embedded server. Unlike a file it needs no {@code clientPort}: without one, and without a port for TLS, the
-     * server takes any free port. Nothing is read from files or from the process.
+     * Returns a builder for the configuration of an embedded server. If neither {@code clientPort} nor a TLS port is
+     * set, the server uses any free port. The builder reads no files and no system properties.
      */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** The system properties of this process, as they are now. The one place where they are read. */
+    /** Returns a copy of the current system properties. This is the only place where the server reads them. */
     public static Map<String, String> processProperties() {
         Properties properties = System.getProperties();
         Map<String, String> texts = new HashMap<>();
@@ -117,13 +118,13 @@ public final class Config {
         return Map.copyOf(texts);
     }
 
-    /** Collects the entries of an embedded server. Not thread-safe. */
+    /** Collects the configuration entries of an embedded server. Not thread-safe. */
     public static final class Builder {
         private final Map<String, ConfigEntry> entries = new TreeMap<>();
 
         private Builder() {}
 
-        /** Sets a key, as a line {@code key=value} of a configuration file would; the last value of a key wins. */
+        /** Sets a key, like a {@code key=value} line in a configuration file. The last value set for a key is used. */
         public Builder set(String key, Object value) {
             entries.put(key, new ConfigEntry(key, value.toString().trim(), new Origin.Application()));
             return this;
@@ -134,7 +135,7 @@ public final class Config {
             return set("dataDir", directory.toAbsolutePath());
         }
 
-        /** The configuration. Wrong values are among its {@link Config#problems()}. */
+        /** Builds the configuration. Invalid values are reported in {@link Config#problems()}. */
         public Config build() {
             List<ConfigEntry> written = new ArrayList<>(entries.values());
             if (!entries.containsKey("clientPort") && !entries.containsKey("secureClientPort")) {
@@ -144,41 +145,42 @@ public final class Config {
         }
     }
 
-    /** All that is wrong or remarkable in this configuration, apart from keys without effect. */
+    /** Returns the errors, warnings and notes about this configuration, except those about unused keys. */
     public List<Problem> problems() {
         return problems;
     }
 
     /**
-     * The keys without effect: unknown ones, and known ones that this version does not use. To be asked once the plugins are known, because a
-     * plugin may understand further keys. Keys that begin like our own ({@link KeyCatalogue#isOwn}) are left to the caller, who knows the
-     * plugins.
+     * Reports the keys that have no effect: unknown keys, and known keys that this version does not use. Call this
+     * after the plugins are discovered, because they may support additional keys. Unknown keys under Zookit's own
+     * prefixes ({@link KeyCatalogue#isOwn}) are left for the caller to validate against the plugins.
      *
-     * @param pluginAliases the keys the chosen plugins understand
+     * @param pluginAliases the keys that the selected plugins support
      */
     public List<Problem> unusedKeys(Set<String> pluginAliases) {
         return UnusedKeys.find(entries.values(), pluginAliases, configStrict());
     }
 
-    /** Everything that was written, in order; no defaults. */
+    /** Returns all explicitly set entries, in order, without defaults. */
     public Collection<ConfigEntry> entries() {
         return entries.values();
     }
 
-    /** What was written for a key, if anything was. */
+    /** Returns the entry for a key, if the key is explicitly set. */
     public Optional<ConfigEntry> entry(String key) {
         return Optional.ofNullable(entries.get(key));
     }
 
     /**
-     * The value that an entry of this configuration counts as. For the keys of a standard {@code zoo.cfg} that are switches or numbers it
-     * is {@code true}, {@code false} or a decimal number, by the rules of Apache ZooKeeper; for all others it is what was written.
+     * Returns the effective value of an entry of this configuration. Boolean and numeric standard keys are normalized
+     * to {@code true}, {@code false} or a decimal number, by the rules of Apache ZooKeeper. Other values are returned
+     * as written.
      */
     public String meaning(ConfigEntry entry) {
         return values.text(entry);
     }
 
-    /** The value of a key as text: what was written or its default; empty when there is neither. */
+    /** Returns the value of a key as written, or else its default. Empty if the resulting value is absent or empty. */
     public Optional<String> text(String key) {
         return entry(key)
                 .map(ConfigEntry::value)
@@ -194,7 +196,7 @@ public final class Config {
         return EffectiveEntries.of(this);
     }
 
-    /** What was written for the settings of one plugin: the entries {@code <kind>.<id>.<name>}. */
+    /** Returns the explicitly set entries of one plugin, whose keys have the form {@code <kind>.<id>.<name>}. */
     public List<ConfigEntry> pluginSettings(String kind, String id) {
         String prefix = kind + "." + id + ".";
         return entries.values().stream()
@@ -202,23 +204,29 @@ public final class Config {
                 .toList();
     }
 
-    /** Whether the server decides alone. One server line means so, unless {@code standaloneEnabled} is off. */
+    /**
+     * Returns whether the server is standalone or a member of an ensemble. A single server line means standalone unless
+     * {@code standaloneEnabled} is false.
+     */
     public Mode mode() {
         boolean alone = ensemble.members().isEmpty() || (standaloneEnabled() && ensemble.voterCount() <= 1);
         return alone ? Mode.STANDALONE : Mode.QUORUM;
     }
 
-    /** The servers that stand in the configuration; no members when none does. */
+    /** Returns the configured ensemble, which has no members if there are no server lines. */
     public Ensemble ensemble() {
         return ensemble;
     }
 
-    /** {@code dataDir}; the directory {@code data} below the working directory when none is needed and none is set. */
+    /**
+     * Returns {@code dataDir}. If it is not set, which is valid only for in-memory storage, returns the directory
+     * {@code data} in the working directory.
+     */
     public Path dataDir() {
         return path("dataDir").orElseGet(() -> Path.of("data"));
     }
 
-    /** {@code dataLogDir}, or else {@link #dataDir()}. */
+    /** Returns {@code dataLogDir}, or {@link #dataDir()} if it is not set. */
     public Path dataLogDir() {
         return path("dataLogDir").orElseGet(this::dataDir);
     }
@@ -227,42 +235,47 @@ public final class Config {
         return text(key).flatMap(ConfigChecks::path);
     }
 
-    /** The file that holds the number of this server in an ensemble. */
+    /** Returns the path of the {@code myid} file, which holds this server's id in an ensemble. */
     public Path myidFile() {
         return dataDir().resolve("myid");
     }
 
-    /** Whether missing data directories are made. */
+    /** Returns whether missing data directories are created. */
     public boolean dataDirAutocreate() {
         return values.flag("datadir.autocreate");
     }
 
-    /** The port for clients, 0 for any free one; empty when there is none. The server's own line may say it too. */
+    /**
+     * Returns the client port from {@code clientPort} or the server's own line: 0 for any free port, or empty for none.
+     */
     public OptionalInt clientPort() {
         return clients.port();
     }
 
-    /** The port for clients by TLS; empty when there is none. */
+    /** Returns the TLS client port, or empty if there is none. */
     public OptionalInt secureClientPort() {
         int port = whole("secureClientPort");
         return port == 0 ? OptionalInt.empty() : OptionalInt.of(port);
     }
 
-    /** The host name or address to listen on for clients by TLS; empty for all addresses. */
+    /** Returns the host name or address on which to listen for TLS clients, or empty for all addresses. */
     public Optional<String> secureClientPortAddress() {
         Optional<String> written = text("secureClientPortAddress");
         return written.isPresent() ? written.flatMap(ClientListener::specific) : clients.secureHost();
     }
 
-    /** The host name or address to listen on; empty for all addresses. The server's own line may say it too. */
+    /**
+     * Returns the host name or address on which to listen for clients, from {@code clientPortAddress} or the server's
+     * own line. Empty means all addresses.
+     */
     public Optional<String> clientPortAddress() {
         return clients.host();
     }
 
     /**
-     * Where one of the configured servers listens for its clients, for a program that knows its server's number.
+     * Returns the client address of one of the configured servers, for a caller that knows the server id.
      *
-     * @return {@link #ALL_ADDRESSES} as the host stands for all addresses, and port 0 for any free one
+     * @return the address; the host {@link #ALL_ADDRESSES} means all addresses, and port 0 means any free port
      */
     public Ensemble.ClientAddress clientAddress(long serverId) {
         ClientListener own = clients(OptionalLong.of(serverId));
@@ -286,33 +299,35 @@ public final class Config {
         return ClientListener.ownLine(ensemble, serverId(), mode() == Mode.STANDALONE);
     }
 
-    /** What keys and server line say differently about where clients connect, if they do. */
+    /** Returns the conflict between the client address keys and the server's own line, if there is one. */
     Optional<Problem> clientContradiction() {
         return clients.contradiction();
     }
 
-    /** This server's number, where a configuration file was read and the file {@code myid} says it. */
+    /**
+     * Returns this server's id from the {@code myid} file. Available only if the configuration was read from a file.
+     */
     public OptionalLong serverId() {
         return entry(MyidFile.KEY).map(entry -> ValueText.number(entry.value())).orElse(OptionalLong.empty());
     }
 
-    /** Connections the system may hold before they are accepted; -1 for its default. */
+    /** Returns the maximum number of connections waiting to be accepted, or -1 for the system default. */
     public int clientPortListenBacklog() {
         return whole("clientPortListenBacklog");
     }
 
-    /** The length of a tick. */
+    /** Returns the length of a tick. */
     public int tickTimeMillis() {
         return whole("tickTime");
     }
 
-    /** The least session timeout a client can get. */
+    /** Returns the minimum session timeout that a client can negotiate. */
     public int minSessionTimeoutMillis() {
         int timeout = whole("minSessionTimeout");
         return timeout == -1 ? ticks(2) : timeout;
     }
 
-    /** The greatest session timeout a client can get. */
+    /** Returns the maximum session timeout that a client can negotiate. */
     public int maxSessionTimeoutMillis() {
         int timeout = whole("maxSessionTimeout");
         return timeout == -1 ? ticks(20) : timeout;
@@ -322,42 +337,42 @@ public final class Config {
         return (int) Math.min((long) count * tickTimeMillis(), Integer.MAX_VALUE);
     }
 
-    /** Connections from one address at a time; 0 for no limit. */
+    /** Returns the maximum number of concurrent connections from one address, or 0 for no limit. */
     public int maxClientCnxns() {
         return whole("maxClientCnxns");
     }
 
-    /** Connections at a time; 0 for no limit. */
+    /** Returns the maximum number of concurrent connections, or 0 for no limit. */
     public int maxCnxns() {
         return whole("maxCnxns");
     }
 
-    /** Requests in flight above which no more are read. */
+    /** Returns the number of outstanding requests at which the server stops reading new ones. */
     public int globalOutstandingLimit() {
         return whole("globalOutstandingLimit");
     }
 
-    /** The longest packet a client may send. */
+    /** Returns the maximum size of a packet from a client. */
     public int juteMaxBufferBytes() {
         return whole("jute.maxbuffer");
     }
 
-    /** Transactions between snapshots, at most; at least 2. */
+    /** Returns {@code snapCount}, the number of transactions between snapshots. The result is at least 2. */
     public int snapCount() {
         return Math.max(SNAP_COUNT_MIN, whole("snapCount"));
     }
 
-    /** Snapshots to keep when purging; at least 3. */
+    /** Returns the number of snapshots to keep when purging. The result is at least 3. */
     public int autopurgeSnapRetainCount() {
         return Math.max(SNAP_RETAIN_COUNT_MIN, whole("autopurge.snapRetainCount"));
     }
 
-    /** Above 0 when old snapshots and logs are to be removed; 0 for never. */
+    /** Returns the purge interval. Any positive value enables purging of old snapshots and logs, and 0 disables it. */
     public int autopurgePurgeIntervalHours() {
         return whole("autopurge.purgeInterval");
     }
 
-    /** Whether a four-letter word is answered; {@code srvr} always is. */
+    /** Returns whether a four-letter command is enabled. {@code srvr} is always enabled. */
     public boolean fourLetterWordAllowed(String word) {
         return word.equals("srvr")
                 || text("4lw.commands.whitelist")
@@ -368,27 +383,30 @@ public final class Config {
                         .isPresent();
     }
 
-    /** Whether no ACL is checked, so that every client may do everything. */
+    /** Returns whether ACL checks are disabled, which gives every client full access. */
     public boolean skipAcl() {
         return values.flag("skipACL");
     }
 
-    /** Whether znodes may have a time to live. */
+    /** Returns whether TTL znodes are enabled. */
     public boolean extendedTypesEnabled() {
         return values.flag("extendedTypesEnabled");
     }
 
-    /** Whether a digest of all data is kept. */
+    /** Returns whether the server maintains a digest of the tree. */
     public boolean digestEnabled() {
         return values.flag("digest.enabled");
     }
 
-    /** Whether a write above a hard quota fails. */
+    /** Returns whether writes that exceed a hard quota are rejected. */
     public boolean enforceQuota() {
         return values.flag("enforceQuota");
     }
 
-    /** The authentication schemes of which a client must have passed one before it may ask for anything; empty for none. */
+    /**
+     * Returns the required authentication schemes. A client must authenticate with one of them before it can make
+     * requests. Empty if authentication is optional.
+     */
     public Set<String> requiredAuthSchemes() {
         if (values.flag("sessionRequireClientSASLAuth")) {
             return Set.of("sasl");
@@ -399,53 +417,59 @@ public final class Config {
     }
 
     /**
-     * A number with a valid value or a default, for those who read groups of keys that have no method of their own.
+     * Returns the configured or default value of an integer key that has no accessor of its own.
      *
-     * @throws IllegalStateException when the server has no number of this name
+     * @throws IllegalStateException if the server has no integer key of this name
      */
     public long number(String key) {
         return values.number(key);
     }
 
     /**
-     * A number with a fraction, as {@link #number}.
+     * Like {@link #number}, for a floating-point key.
      *
-     * @throws IllegalStateException when the server has no such number of this name
+     * @throws IllegalStateException if the server has no floating-point key of this name
      */
     public double decimal(String key) {
         return values.decimal(key);
     }
 
     /**
-     * A switch, as {@link #number}.
+     * Like {@link #number}, for a boolean key.
      *
-     * @throws IllegalStateException when the server has no switch of this name
+     * @throws IllegalStateException if the server has no boolean key of this name
      */
     public boolean flag(String key) {
         return values.flag(key);
     }
 
-    /** How long a follower may take to connect and to catch up, in ticks; 0 when not set, which an ensemble refuses. */
+    /**
+     * Returns the time in ticks that a follower may take to connect and synchronize, or 0 if it is not set. An ensemble
+     * requires this setting.
+     */
     public int initLimitTicks() {
         return whole("initLimit");
     }
 
-    /** How far a follower may fall behind, in ticks; 0 when not set, which an ensemble refuses. */
+    /**
+     * Returns the time in ticks that a follower may lag behind, or 0 if it is not set. An ensemble requires this
+     * setting.
+     */
     public int syncLimitTicks() {
         return whole("syncLimit");
     }
 
-    /** Whether a single server line starts a standalone server. */
+    /** Returns whether a configuration with a single server line starts a standalone server. */
     public boolean standaloneEnabled() {
         return values.flag("standaloneEnabled");
     }
 
-    /** Whether clients may change the members of the ensemble. */
+    /** Returns whether clients may change the membership of the ensemble (dynamic reconfiguration). */
     public boolean reconfigEnabled() {
         return values.flag("reconfigEnabled");
     }
 
-    /** Whether an unknown key stops the start. */
+    /** Returns whether an unknown key fails startup. */
     public boolean configStrict() {
         return values.flag("config.strict");
     }

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold between the values of several keys. */
+/** Validates the configuration as a whole, including constraints between keys. */
 final class ConfigChecks {
-    /** The class that writes the audit log of Apache ZooKeeper unless a line names another. */
+    /** The default audit logger class of Apache ZooKeeper. */
     static final String AUDIT_LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
     private static final long TTL_SERVER_ID_MAX = 254;
@@ -42,7 +42,7 @@ final class ConfigChecks {
         checks.checkEnsemble();
     }
 
-    /** A text is taken as it is written, also where that is surely not what was meant. */
+    /** Warns about text values that look like a syntax mistake. They are still used as written. */
     private void checkTexts() {
         for (ConfigEntry entry : config.entries()) {
             Key key = KeyCatalogue.find(entry.key()).orElse(null);
@@ -56,7 +56,7 @@ final class ConfigChecks {
     }
 
     private void checkDirectories() {
-        // Only a storage plugin that writes to disk needs a place; the one in memory never looks.
+        // In-memory storage needs no data directory.
         boolean inMemory = config.text("plugin.storage").orElse("").equals("memory");
         if (config.entry("dataDir").isEmpty() && !inMemory) {
             problems.add(Problem.error("dataDir is not set. Write dataDir=<path> where the server may keep its data."));
@@ -81,8 +81,8 @@ final class ConfigChecks {
     }
 
     /**
-     * What is to be said of a text that the file system does not take for a path. In the locale C, which services often have, Java knows no file name
-     * with a letter beyond ASCII.
+     * Returns the error message for text that is not a valid path. In the C locale, which services often run in, the
+     * JVM does not support non-ASCII file names.
      */
     static String noPath(String text) {
         return text.chars().anyMatch(letter -> letter >= 0x80)
@@ -91,7 +91,7 @@ final class ConfigChecks {
                 : "expected a path.";
     }
 
-    /** A text as a path, if the file system takes it for one; there may be nothing. */
+    /** Converts text to a path, or returns empty if it is not a valid one. The path need not exist. */
     static Optional<Path> path(String text) {
         try {
             return Optional.of(Path.of(text));
@@ -168,7 +168,10 @@ final class ConfigChecks {
         return config.entry(key).orElse(null);
     }
 
-    /** Who changes over from Apache ZooKeeper, or runs both in one ensemble, should know that such a line begins to count. */
+    /**
+     * Notes the keys that take effect in the file here, but only as system properties in Apache ZooKeeper. The
+     * difference matters when migrating or running a mixed ensemble.
+     */
     private void noteWhatCountsOnlyHere() {
         for (ConfigEntry entry : config.entries()) {
             Key key = KeyCatalogue.find(entry.key()).orElse(null);
@@ -182,7 +185,7 @@ final class ConfigChecks {
         }
     }
 
-    /** What is taken as it is written, and should not be overlooked. */
+    /** Warns about valid settings that weaken security or durability. */
     private void warnAboutDanger() {
         warnIf(
                 "skipACL",
@@ -246,7 +249,7 @@ final class ConfigChecks {
         }
     }
 
-    /** The words of a list with commas between them. */
+    /** Splits a comma-separated list into its trimmed, non-empty elements. */
     static Set<String> words(String list) {
         return Arrays.stream(list.split(",", -1))
                 .map(String::trim)
@@ -294,7 +297,10 @@ final class ConfigChecks {
         }
     }
 
-    /** A session id begins with the server's; one that begins with 255 would look like the owner of a TTL znode. */
+    /**
+     * Rejects server ids above 254 if TTL znodes are enabled. A session id starts with the server id, and one that
+     * starts with 255 would look like the owner value of a TTL znode.
+     */
     private void checkTtlIds(Ensemble ensemble) {
         for (Member member : ensemble.members().values()) {
             if (config.extendedTypesEnabled() && member.id() > TTL_SERVER_ID_MAX) {

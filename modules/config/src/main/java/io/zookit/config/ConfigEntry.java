@@ -3,18 +3,18 @@ package io.zookit.config;
 import java.util.Locale;
 
 /**
- * A key, its value and where it was written.
+ * A configuration key with its value and origin.
  *
- * @param key as the configuration file spells it, without the prefix {@code zookeeper.}
- * @param value without blanks around it
- * @param origin where it was written
+ * @param key the key as spelled in the configuration file, without the {@code zookeeper.} prefix
+ * @param value the value, without surrounding whitespace
+ * @param origin the place where the value was set
  */
 public record ConfigEntry(String key, String value, Origin origin) {
     private static final String HIDDEN = "***";
-    /** Before a key that is written as a system property. */
+    /** The prefix of a key that is set as a system property. */
     private static final String PREFIX = "zookeeper.";
 
-    /** How messages name this entry, such as {@code zoo.cfg:14 plugin.storage=rocks}; the value of a secret is not shown. */
+    /** Formats this entry for a message, such as {@code zoo.cfg:14 plugin.storage=rocks}. A secret value is masked. */
     public String shown() {
         String value = shownValue();
         if (origin instanceof Origin.FileLine at) {
@@ -30,8 +30,8 @@ public record ConfigEntry(String key, String value, Origin origin) {
     }
 
     /**
-     * The value for one line of a message: three stars where it is a secret, commas between its lines, a question mark for each control
-     * character.
+     * Formats the value for a one-line message. A secret is replaced by three asterisks, line breaks by commas, and
+     * other control characters by question marks.
      */
     public String shownValue() {
         boolean hidden = isSecret() && !value.isEmpty();
@@ -39,15 +39,16 @@ public record ConfigEntry(String key, String value, Origin origin) {
     }
 
     /**
-     * This entry for a message that says which key was probably meant: without its value when that one has a secret.
+     * Returns this entry for use in a "did you mean" message, with its value masked if the suggested key holds a
+     * secret.
      *
-     * @param meant a key as the configuration file spells it
+     * @param meant the suggested key, as spelled in the configuration file
      */
     public ConfigEntry misspelt(String meant) {
         return isNameOfSecret(meant) && !value.isEmpty() ? new ConfigEntry(key, HIDDEN, origin) : this;
     }
 
-    /** Whether messages must not show the value. A key that is not known may be a misspelt one, and its value a secret all the same. */
+    /** Returns whether messages must mask the value. An unknown key qualifies if it may be a misspelled secret key. */
     boolean isSecret() {
         return isNameOfSecret(key) || (KeyCatalogue.find(key).isEmpty() && mayBeSecret(key));
     }
@@ -64,7 +65,7 @@ public record ConfigEntry(String key, String value, Origin origin) {
         String name = key.toLowerCase(Locale.ROOT);
         return (name.contains("password") && !name.endsWith("passwordpath"))
                 || (name.contains("secret") && !name.endsWith("file") && !name.equals("session.secretuse"))
-                // A digest id is a hash that tells of a short password, and by mistake it is the password itself.
+                // A digest can reveal a short password, and the value may be the password itself by mistake.
                 || name.endsWith("superdigest")
                 || name.endsWith("console.users")
                 || name.endsWith("token");

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a configuration file and, where it names one, the dynamic file with the members of the ensemble. */
+/** Reads a configuration file and, if it names one, the dynamic configuration file with the ensemble membership. */
 final class ConfigFile {
     private ConfigFile() {}
 
     /**
-     * All entries of a file, in order, those of its dynamic file at the end.
+     * Reads all entries of a file in order, followed by those of its dynamic configuration file.
      *
-     * @return empty when the file cannot be read; the reason is among the problems
+     * @return the entries, or empty if the file cannot be read, in which case the reason is added to the problems
      */
     static Optional<List<ConfigEntry>> read(Path file, List<Problem> problems) {
         Optional<String> text = text(file, file.toString(), problems);

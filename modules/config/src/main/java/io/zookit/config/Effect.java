@@ -1,16 +1,16 @@
 package io.zookit.config;
 
-/** What a known key does in this server. */
+/** The effect that a known key has in this server. */
 public enum Effect {
-    /** The server uses it. */
+    /** The server itself uses the key. */
     SERVER,
-    /** A plugin that is chosen may use it, as an alias of one of its settings. */
+    /** A selected plugin may use the key, as an alias of one of its settings. */
     PLUGIN,
-    /** It is accepted so that existing files work, and does nothing; one line in the log says so. */
+    /** The key is accepted for compatibility with existing files and is ignored. The server logs a note about it. */
     NONE,
     /**
-     * It asks for protection this server does not have. To go on without would be weaker than what was asked for, so any value
-     * other than the default stops the start.
+     * The key requests protection that this server does not implement. Ignoring it would weaken security, so any value
+     * other than the default fails startup.
      */
     REFUSED
 }

@@ -4,34 +4,34 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The servers that stand in the configuration.
+ * The ensemble membership in the configuration.
  *
- * @param members the server lines, by number
- * @param groups the groups of a hierarchical quorum, each the numbers of its servers; usually empty
- * @param weights the weights of servers that have one; the others weigh 1
+ * @param members the server lines, by server id
+ * @param groups the server ids of each group of a hierarchical quorum; usually empty
+ * @param weights the explicit weights, by server id; other servers have weight 1
  */
 public record Ensemble(Map<Long, Member> members, Map<Long, List<Long>> groups, Map<Long, Long> weights) {
-    /** What a member does. */
+    /** The configured role of a member. */
     public enum Role {
-        /** It votes. */
+        /** A voting member. */
         PARTICIPANT,
-        /** It follows without a vote. */
+        /** A member that follows the leader but does not vote. */
         OBSERVER
     }
 
     /**
-     * One address of a member, where other servers reach it.
+     * One address at which other servers reach a member.
      *
-     * @param host a name or an address, without brackets
-     * @param quorumPort where the leader takes followers
-     * @param electionPort where votes are exchanged
+     * @param host a host name or address, without brackets
+     * @param quorumPort the port on which the member accepts learners while it leads
+     * @param electionPort the port for leader election
      */
     public record Address(String host, int quorumPort, int electionPort) {}
 
     /**
-     * Where clients reach a member.
+     * The address at which clients reach a member.
      *
-     * @param host the address to listen on; {@code 0.0.0.0} when the line has only a port
+     * @param host the listen address; {@code 0.0.0.0} if the server line gives only a port
      * @param port the client port
      */
     public record ClientAddress(String host, int port) {}
@@ -39,22 +39,22 @@ public record Ensemble(Map<Long, Member> members, Map<Long, List<Long>> groups, 
     /**
      * One server line.
      *
-     * @param id its number
-     * @param addresses at least one
-     * @param role what it does
-     * @param clients where clients reach it; empty or one
-     * @param entry the line
+     * @param id the server id
+     * @param addresses the addresses for other servers; at least one
+     * @param role the configured role
+     * @param clients the client address; a list of at most one element
+     * @param entry the configuration entry of the line
      */
     public record Member(long id, List<Address> addresses, Role role, List<ClientAddress> clients, ConfigEntry entry) {}
 
-    /** How many members vote. */
+    /** Returns the number of voting members. */
     public int voterCount() {
         return (int) members.values().stream()
                 .filter(member -> member.role() == Role.PARTICIPANT)
                 .count();
     }
 
-    /** Whether a key describes the ensemble: {@code server.N}, {@code group.N}, {@code weight.N}. */
+    /** Returns whether a key describes the membership: {@code server.N}, {@code group.N} or {@code weight.N}. */
     static boolean isMembership(String key) {
         return (key.startsWith("server.")
                         && KeyCatalogue.find(key).filter(Key::isPattern).isPresent())

@@ -17,7 +17,7 @@ import static io.zookit.config.ValueForm.words;
 
 import java.util.List;
 
-/** Who belongs to the ensemble, and how its servers talk to each other. */
+/** The keys for ensemble membership and for communication between servers. */
 final class EnsembleKeys {
     static final String MEMBERS_DO_WITHOUT = "the servers of an ensemble do without it here";
     static final String FOR_TESTS = "it is for tests of another server";

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads {@code server.N=host:quorumPort:electionPort[:role][|more addresses][;[clientHost:]clientPort]} and the group and weight
- * lines. IPv6 addresses stand in brackets.
+ * Parses the group and weight lines, and server lines of the form {@code
+ * server.N=host:quorumPort:electionPort[:role][|more addresses][;[clientHost:]clientPort]}. IPv6 addresses are enclosed
+ * in brackets.
  */
 final class EnsembleReader {
     private static final String FORM =
@@ -34,7 +35,7 @@ final class EnsembleReader {
         this.problems = problems;
     }
 
-    /** A line that cannot be understood; the reason follows the line in the message. */
+    /** Signals a malformed line. The problem message shows the line, followed by the reason. */
     private static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -47,7 +48,7 @@ final class EnsembleReader {
     }
 
     /**
-     * Reads the membership lines among some entries.
+     * Parses the membership lines among the entries.
      *
      * @param severalAddresses whether a server may have more than one address ({@code multiAddress.enabled})
      */
@@ -123,7 +124,9 @@ final class EnsembleReader {
         };
     }
 
-    /** Splits at colons; a first field in brackets may hold colons, and comes back without the brackets. */
+    /**
+     * Splits text at colons. The first field may be enclosed in brackets and contain colons; the brackets are removed.
+     */
     private static List<String> fields(String text) throws Malformed {
         if (!text.startsWith("[")) {
             return withoutBlanks(text.split(":", -1));
@@ -178,7 +181,7 @@ final class EnsembleReader {
         return number.getAsLong();
     }
 
-    /** No two servers share a place, and within one server all ports differ. */
+    /** Checks that no two servers share a host and port, and that the ports of each server are distinct. */
     private void checkAddresses() {
         Map<String, Member> owners = new TreeMap<>();
         for (Member member : members.values()) {

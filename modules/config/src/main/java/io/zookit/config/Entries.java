@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Brings together what file, arguments or application say and what system properties say. */
+/** Merges the entries from the file, the arguments or the application with the system properties. */
 final class Entries {
     private static final String PREFIX = "zookeeper.";
 
@@ -17,11 +17,11 @@ final class Entries {
     }
 
     /**
-     * The one entry that holds for each key, in the order in which they were written.
+     * Returns the effective entry for each key, in the order in which the keys were first set.
      *
-     * @param written what file, arguments or application say; of two lines with one key the last wins
-     * @param systemProperties the properties of the process; those that are none of ours are skipped
-     * @param problems where contradictions are reported
+     * @param written the entries from the file, the arguments or the application; the last of duplicate keys wins
+     * @param systemProperties the system properties; unrelated ones are ignored
+     * @param problems receives warnings about conflicting values
      */
     static Map<String, ConfigEntry> merged(
             List<ConfigEntry> written, Map<String, String> systemProperties, List<Problem> problems) {

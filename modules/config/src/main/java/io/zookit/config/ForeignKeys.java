@@ -5,7 +5,7 @@ import static io.zookit.config.ValueForm.TEXT;
 
 import java.util.List;
 
-/** Names that stand beside a server's own as system properties, but are for clients, start scripts or the log. */
+/** System properties that share the server's prefix but are read by clients, start scripts or the logging system. */
 final class ForeignKeys {
     private static final String FOR_CLIENTS = "clients read it, not servers";
     private static final String FOR_SCRIPTS = "start scripts and the log's own file read it";

@@ -3,15 +3,15 @@ package io.zookit.config;
 import java.util.List;
 
 /**
- * One known key of the configuration. The names are those of Apache ZooKeeper 3.9 and a few of our own.
+ * The definition of a known configuration key. The keys are those of Apache ZooKeeper 3.9 and a few of Zookit's own.
  *
- * @param name as the file spells it; a last {@code N} or {@code *} after a dot stands for any ending
- * @param form what its value looks like
- * @param defaultValue what holds when no line sets it, or empty when there is none
- * @param meaning one sentence
- * @param spelling how it is written as a system property
- * @param effect what it does here
- * @param reason why it has no effect or is refused: a clause to follow "because"; else empty
+ * @param name the key as spelled in the file; a final {@code N} or {@code *} after a dot matches any suffix
+ * @param form the type and range of the value
+ * @param defaultValue the value used if the key is not set, or an empty string if there is no default
+ * @param meaning a one-sentence description
+ * @param spelling the key's form as a system property
+ * @param effect the effect of the key in this server
+ * @param reason for an ignored or rejected key, a clause that can follow "because"; otherwise an empty string
  */
 public record Key(
         String name,
@@ -22,51 +22,54 @@ public record Key(
         Effect effect,
         String reason) {
 
-    /** The first words of keys that Apache ZooKeeper does not have. */
+    /** The prefixes of keys that Apache ZooKeeper does not have. */
     private static final List<String> OURS = List.of("plugin.", "config.", "limits.", "session.", "admin.hostNames");
 
-    /** A key of the file alone. Apache ZooKeeper's parser knows its name, and refuses a switch that is neither true nor false. */
+    /**
+     * Defines a key that is valid only in the file. Apache ZooKeeper's parser handles such keys itself, and rejects a
+     * boolean that is neither true nor false.
+     */
     static Key file(String name, ValueForm form, Object defaultValue, String meaning) {
         ValueForm strict = form == ValueForm.SWITCH ? ValueForm.STRICT_SWITCH : form;
         return new Key(name, strict, defaultValue.toString(), meaning, Spelling.FILE, Effect.SERVER, "");
     }
 
-    /** A key that is also the system property {@code zookeeper.<name>}. */
+    /** Defines a key that can also be set as the system property {@code zookeeper.<name>}. */
     static Key prefixed(String name, ValueForm form, Object defaultValue, String meaning) {
         return new Key(name, form, defaultValue.toString(), meaning, Spelling.PREFIXED, Effect.SERVER, "");
     }
 
-    /** A key that is also a system property of the same name. */
+    /** Defines a key that can also be set as a system property of the same name. */
     static Key bare(String name, ValueForm form, Object defaultValue, String meaning) {
         return new Key(name, form, defaultValue.toString(), meaning, Spelling.BARE, Effect.SERVER, "");
     }
 
-    /** This key, as one that plugins use. */
+    /** Returns a copy of this key that is marked as used by plugins. */
     Key ofPlugin() {
         return new Key(name, form, defaultValue, meaning, spelling, Effect.PLUGIN, "");
     }
 
-    /** This key, as one without effect. */
+    /** Returns a copy of this key that is marked as having no effect, for the given reason. */
     Key without(String because) {
         return new Key(name, form, defaultValue, meaning, spelling, Effect.NONE, because);
     }
 
-    /** Whether it is a key of our own, which Apache ZooKeeper does not have. */
+    /** Returns whether the key is specific to Zookit, so that Apache ZooKeeper does not have it. */
     public boolean isOurs() {
         return OURS.stream().anyMatch(name::startsWith);
     }
 
-    /** Whether the name stands for many keys. */
+    /** Returns whether the name is a pattern that matches many keys. */
     public boolean isPattern() {
         return name.endsWith(".N") || name.endsWith(".*");
     }
 
-    /** The part of a pattern before its open end, with the dot; the whole name of any other key. */
+    /** Returns the fixed part of a pattern, including the final dot, or the whole name of any other key. */
     public String prefix() {
         return isPattern() ? name.substring(0, name.length() - 1) : name;
     }
 
-    /** How the key is written as a system property, or empty when it cannot be. */
+    /** Returns the name of the key's system property, or an empty string if it has none. */
     public String propertyName() {
         return switch (spelling) {
             case FILE -> "";

@@ -8,23 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Every key this server knows, in groups. A key that is missing here is unknown: no key is ignored in silence. */
+/** The catalog of all known keys, in groups. Any other key is reported as unknown, so no key is ignored silently. */
 public final class KeyCatalogue {
     private static final Map<String, List<Key>> GROUPS = groupsInOrder();
     private static final Map<String, Key> BY_NAME = byName();
 
-    /** The first words of our own keys: {@code plugin.<kind>} chooses a plugin, {@code <kind>.<id>.<name>} is its setting. */
+    /**
+     * The prefixes of Zookit's own keys. {@code plugin.<kind>} selects a plugin, and {@code <kind>.<id>.<name>} is a
+     * plugin setting.
+     */
     private static final List<String> OWN_PREFIXES =
             List.of("plugin.", "transport.", "consensus.", "storage.", "auth.", "session.", "metrics.", "config.");
 
     private KeyCatalogue() {}
 
-    /** The groups, each a title and its keys, in the order of the reference. */
+    /** Returns the keys by group title, in the order of the configuration reference. */
     public static Map<String, List<Key>> groups() {
         return GROUPS;
     }
 
-    /** The key that a name means, whole or by a pattern such as {@code server.N}. */
+    /** Returns the key that matches a name, either exactly or through a pattern such as {@code server.N}. */
     public static Optional<Key> find(String name) {
         Key whole = BY_NAME.get(name);
         if (whole != null && !whole.isPattern()) {
@@ -42,7 +45,7 @@ public final class KeyCatalogue {
         return Optional.empty();
     }
 
-    /** The names of all keys that are no patterns, for finding the nearest one. */
+    /** Returns the names of all keys except patterns, as candidates for spelling suggestions. */
     public static Collection<String> names() {
         return BY_NAME.values().stream()
                 .filter(key -> !key.isPattern())
@@ -50,7 +53,10 @@ public final class KeyCatalogue {
                 .toList();
     }
 
-    /** Whether a name begins like one of our own keys, whose misspelling is an error and not a warning. */
+    /**
+     * Returns whether a name has one of Zookit's own prefixes, under which a misspelled key is an error rather than a
+     * warning.
+     */
     public static boolean isOwn(String name) {
         for (String prefix : OWN_PREFIXES) {
             if (name.startsWith(prefix)) {
@@ -60,7 +66,10 @@ public final class KeyCatalogue {
         return false;
     }
 
-    /** Whether a key is for clients, start scripts or the log, and so no surprise as a system property of a server. */
+    /**
+     * Returns whether a key is for clients, start scripts or logging, and is thus expected among a server's system
+     * properties.
+     */
     static boolean isForeign(Key key) {
         return ForeignKeys.KEYS.stream().anyMatch(each -> each == key);
     }

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a written value counts as, by the rules that Apache ZooKeeper has for its key.
+ * The effective value of an entry, interpreted by the rules that Apache ZooKeeper applies to its key.
  *
- * <p>Its parser knows the names of some keys ({@link Spelling#FILE}) and does not start with a wrong value. All other keys become system
- * properties, and whatever is no number there counts as if nothing were written.
+ * <p>Apache ZooKeeper parses some keys itself ({@link Spelling#FILE}) and fails to start if their values are invalid.
+ * It turns all other keys into system properties, where an invalid number is treated as if the key were not set.
  *
- * @param text the value in plain form: {@code true} or {@code false}, or a decimal number
- * @param problem what the operator should know about the value, if anything
+ * @param text the normalized value, such as {@code true}, {@code false} or a decimal number
+ * @param problem an error, warning or note about the value, if there is one
  */
 record Meaning(String text, Optional<Problem> problem) {
     private static Meaning plain(Object value) {
@@ -21,7 +21,9 @@ record Meaning(String text, Optional<Problem> problem) {
         return new Meaning(value.toString(), Optional.of(Problem.warning(entry, withCause(entry, what))));
     }
 
-    /** A value that a server must not start with. The default stands in for it, so that the reading can go on. */
+    /**
+     * Returns the result for a value that must fail startup. The default replaces it so that validation can continue.
+     */
     private static Meaning refused(Key key, ConfigEntry entry, String expected) {
         return new Meaning(key.defaultValue(), Optional.of(Problem.error(entry, withCause(entry, expected))));
     }
@@ -30,7 +32,7 @@ record Meaning(String text, Optional<Problem> problem) {
         return Slip.inValue(entry.value()).map(cause -> what + " " + cause).orElse(what);
     }
 
-    /** Reads the value of a key that the server or a plugin uses. */
+    /** Interprets the value of a key that the server or a plugin uses. */
     static Meaning of(Key key, ConfigEntry entry) {
         return switch (key.form().kind()) {
             case SWITCH -> ofSwitch(key, entry);

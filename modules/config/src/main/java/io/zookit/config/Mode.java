@@ -1,9 +1,9 @@
 package io.zookit.config;
 
-/** How many servers decide. */
+/** The mode of a server: standalone or part of an ensemble. */
 public enum Mode {
-    /** This server alone. */
+    /** The server commits transactions on its own. */
     STANDALONE,
-    /** The voters of an ensemble. */
+    /** A quorum of an ensemble's voters commits transactions. */
     QUORUM
 }

@@ -14,7 +14,7 @@ import static io.zookit.config.ValueForm.words;
 
 import java.util.List;
 
-/** The HTTP port, metrics, audit log, watch tables and the log. */
+/** The keys for the admin server, metrics, the audit log, watch management and logging. */
 final class MonitoringKeys {
     static final String NO_PAUSES = "this version does not measure pauses";
     private static final String ONE_HTTP = "the port speaks HTTP/1.1";

@@ -5,18 +5,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The file {@code myid} in the data directory, whose first line is the number of this server in its ensemble. */
+/** Reads the {@code myid} file in the data directory, whose first line is this server's id in the ensemble. */
 final class MyidFile {
-    /** How the configuration names what the file says. */
+    /** The configuration key under which the id is stored. */
     static final String KEY = "config.serverId";
 
     private MyidFile() {}
 
     /**
-     * Reads it.
+     * Reads the server id.
      *
-     * @param written the lines of the configuration
-     * @return empty when there is no such number; a server that needs one says so
+     * @param written the configuration entries, which name the data directory
+     * @return the id as an entry, or empty if there is no valid one; a server that needs an id reports this later
      */
     static Optional<ConfigEntry> read(List<ConfigEntry> written) {
         return written.stream()

@@ -4,16 +4,17 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the name that was probably meant. */
+/** Suggests the intended name for a misspelled one. */
 public final class NearestName {
     private NearestName() {}
 
     /**
-     * The known name that is nearest to a written one, if any is near enough: at most one slip for each four letters, and at
-     * least two. A slip is a letter too many, too few, wrong, or two letters swapped; capitals do not count as slips.
+     * Returns the known name with the smallest edit distance, if it is close enough. The maximum distance is one edit
+     * per four characters, but at least two. An edit inserts, deletes or replaces a character, or swaps two adjacent
+     * ones. Case is ignored.
      *
-     * @param written what the configuration says
-     * @param known the names there are
+     * @param written the name in the configuration
+     * @param known the valid names
      */
     public static Optional<String> of(String written, Collection<String> known) {
         int slipsMax = Math.max(2, written.length() / 4);
@@ -22,7 +23,7 @@ public final class NearestName {
         for (String name : known) {
             if (Math.abs(name.length() - written.length()) < slips) {
                 int distance = distance(written.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
-                // The order of names decides between equals, so that a message is the same on each start.
+                // Break ties alphabetically so that the message is the same on every startup.
                 if (distance < slips || (distance == slips && nearest != null && name.compareTo(nearest) < 0)) {
                     nearest = name;
                     slips = distance;
@@ -32,7 +33,7 @@ public final class NearestName {
         return Optional.ofNullable(nearest);
     }
 
-    /** A sentence to end a message with: {@code " Did you mean x?"}, or nothing when no known name is near. */
+    /** Returns {@code " Did you mean x?"} for the end of a message, or an empty string if no known name is close. */
     public static String question(String written, Collection<String> known) {
         return of(written, known).map(name -> " Did you mean " + name + "?").orElse("");
     }

@@ -13,7 +13,7 @@ import static io.zookit.config.ValueForm.text;
 
 import java.util.List;
 
-/** Connections, threads, limits and throttles. */
+/** The keys for connections, threads, limits and throttling. */
 final class NetworkKeys {
     private static final String OWN_THREADS = "the transport plugin has threads of its own";
     private static final String ONE_OWNER = "one thread owns the data, so there are no such workers";

@@ -1,32 +1,32 @@
 package io.zookit.config;
 
-/** Where a value was written. */
+/** The place where a configuration value was set. */
 public sealed interface Origin {
     /**
      * A line of a configuration file.
      *
-     * @param file the file's name without its directories
-     * @param line the line on which the key begins, from 1
+     * @param file the file name, without its directory
+     * @param line the number of the line on which the key starts, counting from 1
      */
     record FileLine(String file, int line) implements Origin {}
 
     /**
-     * A {@code -D} option of the Java process.
+     * A system property, usually set with {@code -D}.
      *
-     * @param name the property's full name
+     * @param name the full name of the property
      */
     record SystemProperty(String name) implements Origin {}
 
     /**
-     * An argument of the start command.
+     * A command-line argument.
      *
-     * @param position from 1
+     * @param position the position of the argument, counting from 1
      */
     record Argument(int position) implements Origin {}
 
-    /** The program that embeds the server. */
+    /** The application that embeds the server. */
     record Application() implements Origin {}
 
-    /** No line sets it: the default holds. */
+    /** The default value of a key that is not set. */
     record Default() implements Origin {}
 }

@@ -10,7 +10,7 @@ import static io.zookit.config.ValueForm.text;
 
 import java.util.List;
 
-/** How the servers of an ensemble protect what they say to each other: TLS and SASL. */
+/** The keys for TLS and SASL between the servers of an ensemble. */
 final class PeerSecurityKeys {
     static final List<Key> KEYS = List.of(
             file("sslQuorum", SWITCH, false, "Whether servers talk to each other by TLS.")

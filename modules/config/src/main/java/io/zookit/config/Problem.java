@@ -3,53 +3,53 @@ package io.zookit.config;
 import java.util.List;
 
 /**
- * Something an operator should know about the configuration: what, where, and what to do about it.
+ * An error, warning or note about the configuration. The message gives the location, the problem and a remedy.
  *
- * @param severity what follows from it
- * @param message one line
+ * @param severity the severity
+ * @param message a one-line message
  */
 public record Problem(Severity severity, String message) {
-    /** What follows from a problem. */
+    /** The severity of a problem. */
     public enum Severity {
         /** The server does not start. */
         ERROR,
-        /** The server starts, but probably not as it was meant. */
+        /** The server starts, but probably not as intended. */
         WARNING,
-        /** A fact worth one line in the log. */
+        /** An informational message for the log. */
         NOTE
     }
 
-    /** A problem that stops the start. */
+    /** Returns an error, which fails startup. */
     public static Problem error(String message) {
         return new Problem(Severity.ERROR, message);
     }
 
-    /** A problem with one entry that stops the start: {@code zoo.cfg:14 key=value: <what>}. */
+    /** Returns an error about one entry, formatted as {@code zoo.cfg:14 key=value: <what>}. */
     public static Problem error(ConfigEntry entry, String what) {
         return error(entry.shown() + ": " + what);
     }
 
-    /** A problem the server can live with. */
+    /** Returns a warning, which does not fail startup. */
     public static Problem warning(String message) {
         return new Problem(Severity.WARNING, message);
     }
 
-    /** A problem with one entry the server can live with. */
+    /** Returns a warning about one entry. */
     public static Problem warning(ConfigEntry entry, String what) {
         return warning(entry.shown() + ": " + what);
     }
 
-    /** A fact about one entry. */
+    /** Returns a note about one entry. */
     public static Problem note(ConfigEntry entry, String what) {
         return new Problem(Severity.NOTE, entry.shown() + ": " + what);
     }
 
-    /** Whether this problem stops the start. */
+    /** Returns whether this problem fails startup. */
     public boolean isError() {
         return severity == Severity.ERROR;
     }
 
-    /** The messages of the errors among some problems, in their order. */
+    /** Returns the messages of the errors in a list of problems, in order. */
     public static List<String> errorsOf(List<Problem> problems) {
         return problems.stream().filter(Problem::isError).map(Problem::message).toList();
     }

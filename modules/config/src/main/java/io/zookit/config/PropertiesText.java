@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The syntax of {@code zoo.cfg}, which is that of {@link java.util.Properties}: comments with {@code #} or {@code !}, keys ended
- * by {@code =}, {@code :} or a blank, lines continued by a backslash, escapes. Unlike the JDK's reader this one remembers lines.
+ * Parses the syntax of {@code zoo.cfg}, which is that of {@link java.util.Properties}. Comments start with {@code #} or
+ * {@code !}, a key ends at {@code =}, {@code :} or whitespace, and a backslash continues a line or starts an escape.
+ * Unlike the JDK's parser, this one records line numbers.
  */
 final class PropertiesText {
     private final String file;
@@ -18,13 +19,12 @@ final class PropertiesText {
     }
 
     /**
-     * Reads a text.
+     * Parses the text of a file.
      *
-     * @param file the name for messages
-     * @param text all of it
-     * @param problems where malformed lines are reported
-     * @return the entries in the order of the file, duplicates included; keys and values without blanks around them, as servers
-     *     trim them
+     * @param file the file name to use in messages
+     * @param text the complete content
+     * @param problems receives an error for each malformed line
+     * @return the entries in file order, including duplicates; keys and values are trimmed, as in Apache ZooKeeper
      */
     static List<ConfigEntry> read(String file, String text, List<Problem> problems) {
         PropertiesText reader = new PropertiesText(file, problems);
@@ -41,10 +41,10 @@ final class PropertiesText {
                 continue;
             }
             StringBuilder logical = new StringBuilder(line);
-            // A comment cannot be continued, and within a continuation # is a letter like any other.
+            // A comment cannot be continued, and # is an ordinary character in a continuation line.
             while (endsWithOddBackslashes(logical)) {
                 logical.setLength(logical.length() - 1);
-                // Nothing but a backslash begins nothing: the next line may still be a comment.
+                // A line with only a backslash starts no entry, so the next line may still be a comment.
                 if (next == lines.length || logical.length() == 0) {
                     break;
                 }

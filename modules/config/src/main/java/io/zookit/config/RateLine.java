@@ -5,22 +5,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A line that limits requests: {@code limits.path.1=500 /app}.
+ * A rate limit in the configuration, such as {@code limits.path.1=500 /app}.
  *
- * @param key the whole key
- * @param perSecond requests a second, at least 1
- * @param name the path or the user
+ * @param key the full key
+ * @param perSecond the number of requests per second, at least 1
+ * @param name the path or the user to which the limit applies
  */
 public record RateLine(String key, int perSecond, String name) {
-    /** The beginning of keys that limit the requests for a path and all below it. */
+    /** The prefix of the keys that limit requests for a path and its descendants. */
     public static final String PATHS = "limits.path.";
-    /** The beginning of keys that limit the requests of a user. */
+    /** The prefix of the keys that limit the requests of a user. */
     public static final String USERS = "limits.user.";
 
     private static final int PER_SECOND_MAX = 1_000_000_000;
 
     /**
-     * The limits of a configuration, in its order; without lines that are wrong, which are among the problems of the configuration.
+     * Returns the limits of one kind, in configuration order. Invalid lines are skipped; they are reported in the
+     * configuration's problems.
      *
      * @param kind {@link #PATHS} or {@link #USERS}
      */
@@ -31,7 +32,7 @@ public record RateLine(String key, int perSecond, String name) {
                 .toList();
     }
 
-    /** Reads a line; empty when it is wrong. */
+    /** Parses an entry, or returns empty if it is invalid. */
     static Optional<RateLine> parse(ConfigEntry entry) {
         String[] parts = entry.value().split("\\s+", 2);
         OptionalLong perSecond = ValueText.number(parts[0]);

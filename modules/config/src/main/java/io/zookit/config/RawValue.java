@@ -2,18 +2,18 @@ package io.zookit.config;
 
 import java.util.Optional;
 
-/** What a properties file makes of a value on the way from its bytes, and the writer of the value does not see. */
+/** Warns if the properties file format silently changes a value, through backslash escapes or character encoding. */
 final class RawValue {
-    /** What may follow a backslash to be taken as itself. */
+    /** The characters that a preceding backslash escapes to themselves. */
     private static final String PLAIN_ESCAPES = "\\:=#! \t";
 
     private RawValue() {}
 
     /**
-     * Finds what was lost.
+     * Returns a warning if parsing has changed the value in a way that was probably not intended.
      *
-     * @param entry what became of the value
-     * @param raw the value as it stands in the file
+     * @param entry the parsed entry
+     * @param raw the value as written in the file
      */
     static Optional<Problem> problem(ConfigEntry entry, String raw) {
         Key key = KeyCatalogue.find(entry.key()).orElse(null);
@@ -33,7 +33,10 @@ final class RawValue {
                 : Optional.empty();
     }
 
-    /** In a path, a tab or the end of a line is never meant. */
+    /**
+     * Returns whether a backslash was probably meant literally. In a path, a tab or line break escape is never
+     * intended.
+     */
     private static boolean losesBackslash(String raw, boolean path) {
         for (int i = 0; i + 1 < raw.length(); i++) {
             if (raw.charAt(i) == '\\') {

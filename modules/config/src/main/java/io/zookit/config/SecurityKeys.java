@@ -15,7 +15,7 @@ import static io.zookit.config.ValueForm.words;
 
 import java.util.List;
 
-/** Who may do what: access control, authentication, SASL, TLS. */
+/** The keys for access control, authentication, SASL and TLS for clients. */
 final class SecurityKeys {
     private static final String OWN_RENEWAL = "a ticket is renewed by a new login, without a program";
 

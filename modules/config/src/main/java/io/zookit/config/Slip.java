@@ -5,8 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What shells, templates and editors make of a text, and a properties file does not: there it is part of the key or the value. A message
- * that names it says the cause, where "expected a number" would only say the effect.
+ * Provides hints for common syntax mistakes, such as trailing comments, quotes, placeholders and invisible characters.
+ * A shell, template engine or editor gives these a special meaning, but in a properties file they are part of the key
+ * or value. The hint names the cause, whereas "expected a number" names only the symptom.
  */
 final class Slip {
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)#");
@@ -18,7 +19,7 @@ final class Slip {
 
     private Slip() {}
 
-    /** The cause why a value is odd, as a sentence; empty when it has nothing of the kind. */
+    /** Returns a sentence that describes a likely mistake in a value, or empty if none is found. */
     static Optional<String> inValue(String written) {
         String value = TextFile.legible(written);
         if (COMMENT.matcher(value).find()) {
@@ -38,7 +39,7 @@ final class Slip {
         return invisible(value).map(name -> "There is " + name + " in the value. Remove it.");
     }
 
-    /** The cause why a key is unknown, as a sentence. */
+    /** Returns a sentence that describes a likely mistake in an unknown key, or empty if none is found. */
     static Optional<String> inKey(String written) {
         String key = TextFile.legible(written);
         return key.startsWith("{%") || key.startsWith("{{") || key.startsWith("<%")
@@ -54,7 +55,10 @@ final class Slip {
                 : Optional.empty();
     }
 
-    /** Whether a file holds nothing but a path, which is what git makes of a symbolic link where there are none. */
+    /**
+     * Returns whether a file contains only a path, which is how Git checks out a symbolic link on a system without
+     * symbolic links.
+     */
     static boolean isLinkAsText(String text) {
         String line = text.strip();
         return line.matches("[^\\s=:#]*/[^\\s=:#]+") && !line.contains("\n");

@@ -1,14 +1,17 @@
 package io.zookit.config;
 
-/** How a key is written as a system property, and which of the two wins (the rules of Apache ZooKeeper 3.9). */
+/** The mapping of a key to a system property, and the precedence between the two, as in Apache ZooKeeper 3.9. */
 public enum Spelling {
-    /** Only the configuration file and the start arguments; as a system property it has no effect. */
+    /** Valid only in the configuration file and the command-line arguments. A system property has no effect. */
     FILE,
-    /** Also {@code -Dzookeeper.<name>}; the file wins, because a server there turns the file's value into the property. */
+    /**
+     * Also valid as {@code -Dzookeeper.<name>}. The file takes precedence, because Apache ZooKeeper overwrites the
+     * property with the file's value.
+     */
     PREFIXED,
     /**
-     * Also {@code -D<name>} without prefix. The property wins, because there it is the only form that counts; here the file may
-     * say it too.
+     * Also valid as {@code -D<name>}, without a prefix. The property takes precedence, because it is the only form that
+     * Apache ZooKeeper reads. Zookit also accepts the key in the file.
      */
     BARE
 }

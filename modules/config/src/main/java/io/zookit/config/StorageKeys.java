@@ -13,7 +13,7 @@ import static io.zookit.config.ValueForm.words;
 
 import java.util.List;
 
-/** The transaction log, snapshots and how durable they are. */
+/** The keys for the transaction log, snapshots and durability. */
 final class StorageKeys {
     private static final String ONE_SYNC = "transactions that arrive together are always synced together";
 

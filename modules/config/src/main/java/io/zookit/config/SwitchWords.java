@@ -3,11 +3,14 @@ package io.zookit.config;
 import java.util.Optional;
 
 /**
- * The words of a switch. Apache ZooKeeper reads nearly each of its keys in a way of its own, and a word that the key does not have may
- * switch on what it seems to switch off. A value counts here as it counts there.
+ * The syntax of a boolean key. Apache ZooKeeper parses its boolean keys in several different ways, so an unexpected
+ * value may enable what it appears to disable. Zookit interprets each value in the same way.
  */
 public enum SwitchWords {
-    /** The keys that Apache ZooKeeper does not have: {@code true}, {@code yes}, {@code on} or {@code false}, {@code no}, {@code off}. */
+    /**
+     * The syntax of Zookit's own keys: {@code true}, {@code yes} or {@code on}, and {@code false}, {@code no} or
+     * {@code off}.
+     */
     OWN("true", "false", true) {
         @Override
         Optional<Boolean> meaningOf(String text) {
@@ -20,7 +23,8 @@ public enum SwitchWords {
         }
     },
     /**
-     * {@code true} or {@code false}. Apache ZooKeeper does not start with any other word; here those of {@link #OWN} are understood too.
+     * Accepts {@code true} and {@code false}. Apache ZooKeeper fails to start with any other value, but Zookit also
+     * accepts those of {@link #OWN}.
      */
     TRUE_OR_FALSE("true", "false", true) {
         @Override
@@ -28,35 +32,35 @@ public enum SwitchWords {
             return ValueText.flag(text);
         }
     },
-    /** {@code true} switches on; anything else is off. */
+    /** Only {@code true}, in any case, enables the setting. Any other value disables it. */
     ON_BY_TRUE("true", "false", true) {
         @Override
         Optional<Boolean> meaningOf(String text) {
             return Optional.of(text.equalsIgnoreCase("true"));
         }
     },
-    /** {@code true}, in small letters, switches on; anything else is off. */
+    /** Only lowercase {@code true} enables the setting. Any other value disables it. */
     ON_BY_SMALL_TRUE("true", "false", false) {
         @Override
         Optional<Boolean> meaningOf(String text) {
             return Optional.of(text.equals("true"));
         }
     },
-    /** {@code false}, in small letters, switches off; anything else is on. */
+    /** Only lowercase {@code false} disables the setting. Any other value enables it. */
     OFF_BY_SMALL_FALSE("true", "false", false) {
         @Override
         Optional<Boolean> meaningOf(String text) {
             return Optional.of(!text.equals("false"));
         }
     },
-    /** {@code yes}, in small letters, switches on; anything else is off. */
+    /** Only lowercase {@code yes} enables the setting. Any other value disables it. */
     ON_BY_YES("yes", "no", false) {
         @Override
         Optional<Boolean> meaningOf(String text) {
             return Optional.of(text.equals("yes"));
         }
     },
-    /** {@code no}, in small letters, switches off; anything else is on. */
+    /** Only lowercase {@code no} disables the setting. Any other value enables it. */
     OFF_BY_NO("yes", "no", false) {
         @Override
         Optional<Boolean> meaningOf(String text) {
@@ -74,20 +78,20 @@ public enum SwitchWords {
         this.anyCase = anyCase;
     }
 
-    /** What a text counts as; empty when a server must not start with it. */
+    /** Returns the boolean value of a text, or empty if the text must fail startup. */
     abstract Optional<Boolean> meaningOf(String text);
 
-    /** Whether a text is one of the two words, so that it surely counts as what it says. */
+    /** Returns whether a text is one of the expected values, so that it means what it appears to mean. */
     boolean has(String text) {
         return anyCase ? text.equalsIgnoreCase(on) || text.equalsIgnoreCase(off) : text.equals(on) || text.equals(off);
     }
 
-    /** The word for a state. */
+    /** Returns the canonical text for a boolean value. */
     String word(boolean state) {
         return state ? on : off;
     }
 
-    /** Why another text than the two words counts as it does: a clause. */
+    /** Returns a clause that explains how an unexpected value is interpreted. */
     String reason() {
         return switch (this) {
             case OWN, TRUE_OR_FALSE -> "but not with Apache ZooKeeper";
@@ -96,7 +100,7 @@ public enum SwitchWords {
         };
     }
 
-    /** Both words, for the end of a message: {@code true or false}. */
+    /** Returns the two canonical values for a message, such as {@code true or false}. */
     public String both() {
         return on + " or " + off;
     }

@@ -10,22 +10,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The text of a configuration file, in whichever encoding an editor has saved it.
+ * Reads and decodes a configuration file in any of the encodings that editors commonly use.
  *
- * <p>A properties file is ISO 8859-1, and so is every {@code zoo.cfg} to Apache ZooKeeper: a directory whose name has other letters is
- * the one that these bytes spell in ISO 8859-1. That stays so here, or data would be looked for in another place. What Apache ZooKeeper
- * cannot read at all is decoded as it is marked: a byte-order mark of UTF-8 is skipped, and UTF-16 and UTF-32 are read.
+ * <p>Apache ZooKeeper reads {@code zoo.cfg} as ISO 8859-1, like any properties file, so a non-ASCII directory name is
+ * whatever its bytes spell in that encoding. Zookit does the same, because it would otherwise look for the data in a
+ * different directory. It also decodes files that Apache ZooKeeper cannot read: it skips a UTF-8 byte order mark, and
+ * supports UTF-16 and UTF-32.
  */
 final class TextFile {
-    /** Far more than any configuration; a larger file is something else. */
+    /** The maximum file size, which is far larger than any real configuration. */
     static final int BYTES_MAX = 16 << 20;
 
     private TextFile() {}
 
     /**
-     * Reads a file.
+     * Reads and decodes a file.
      *
-     * @throws IOException when it cannot be read, is too large or holds no text
+     * @throws IOException if the file is unreadable, too large or not text
      */
     static String read(Path file) throws IOException {
         byte[] bytes;
@@ -53,7 +54,7 @@ final class TextFile {
         if (text.indexOf('\0') < 0) {
             return text;
         }
-        // Without a mark: every second byte of plain letters in UTF-16 is zero, the first one or the second.
+        // No byte order mark. An ASCII character in UTF-16 has a zero byte, whose position gives the byte order.
         return strict(bytes, bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
     }
 
@@ -64,12 +65,12 @@ final class TextFile {
                 return escaped(text);
             }
         } catch (CharacterCodingException malformed) {
-            // The same as a text with zeros: the one message below says what is wrong.
+            // Report this with the same message as text that contains NUL characters.
         }
         throw new IOException("it holds bytes that are no text. Save it as plain text, in UTF-8 or ASCII");
     }
 
-    /** The letters beyond ASCII as a properties file writes them, so that nothing later reads them as ISO 8859-1. */
+    /** Replaces non-ASCII characters with Unicode escapes, so that they are not later treated as ISO 8859-1. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.chars().forEach(c -> {
@@ -92,9 +93,9 @@ final class TextFile {
     }
 
     /**
-     * A text for people: letters that were read as ISO 8859-1 and are UTF-8 are shown as what they are.
+     * Prepares text for display. Text that was read as ISO 8859-1 but is valid UTF-8 is decoded as UTF-8.
      *
-     * @param text a part of what was read
+     * @param text a part of a file's content
      */
     static String legible(String text) {
         if (text.chars().allMatch(c -> c < 0x80) || text.chars().anyMatch(c -> c > 0xff)) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says which keys do nothing, so that none is ignored in silence. */
+/** Reports the keys that have no effect, so that none is ignored silently. */
 final class UnusedKeys {
     private UnusedKeys() {}
 
@@ -30,12 +30,15 @@ final class UnusedKeys {
         return problems;
     }
 
-    /** The prefix {@code config.} has no plugins behind it: its keys are all in the catalogue. */
+    /**
+     * Returns whether a key may belong to a plugin. The prefix {@code config.} does not qualify, because all its keys
+     * are in the catalog.
+     */
     private static boolean isOwn(String key) {
         return KeyCatalogue.isOwn(key) && !key.startsWith("config.");
     }
 
-    /** Clients and start scripts of the same process have system properties of their own. */
+    /** Returns whether an entry is a system property intended for a client or a start script in the same process. */
     private static boolean isExpected(ConfigEntry entry, Key key) {
         return entry.origin() instanceof Origin.SystemProperty && KeyCatalogue.isForeign(key);
     }

@@ -1,39 +1,39 @@
 package io.zookit.config;
 
 /**
- * What the value of a key looks like.
+ * The type and range of a key's value.
  *
- * @param kind the kind of value
- * @param min the least number, for numbers
- * @param max the greatest number, for numbers
- * @param unit the unit of a number, or what a text holds; may be empty
- * @param words the words, for switches
- * @param below what a smaller number than the least counts as, for numbers
+ * @param kind the type of value
+ * @param min the minimum of a number
+ * @param max the maximum of a number
+ * @param unit the unit of a number, or a description of a text value; may be empty
+ * @param words the syntax of a boolean
+ * @param below the handling of a number that is below the minimum
  */
 public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords words, Below below) {
-    /** The kinds of value. */
+    /** The types of value. */
     public enum Kind {
-        /** A whole number, decimal or with the prefix {@code 0x}. */
+        /** An integer, in decimal or in hexadecimal with the prefix {@code 0x}. */
         NUMBER,
-        /** A number with a fraction. */
+        /** A floating-point number. */
         DECIMAL,
-        /** One of two words. */
+        /** A boolean. */
         SWITCH,
         /** Any text. */
         TEXT
     }
 
-    /** What a number counts as that is smaller than the least. */
+    /** The handling of a number that is below the minimum. */
     public enum Below {
-        /** The server does not start with it. */
+        /** Startup fails. */
         REFUSED,
-        /** As the least number. */
+        /** The minimum is used. */
         LEAST,
-        /** As if nothing were written. */
+        /** The default is used, as if the key were not set. */
         DEFAULT
     }
 
-    // Compared by ==, as keys are: the first equals of a record takes Java 30 ms, which a start would feel.
+    // Compare these with ==, like keys: the first call of a record's equals adds 30 ms to startup.
     static final ValueForm SWITCH = words(SwitchWords.ON_BY_TRUE);
     static final ValueForm STRICT_SWITCH = words(SwitchWords.TRUE_OR_FALSE);
     static final ValueForm OWN_SWITCH = words(SwitchWords.OWN);
@@ -41,7 +41,7 @@ public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords 
     static final ValueForm COUNT = number(-1, Integer.MAX_VALUE, "");
     static final ValueForm ANY_COUNT = number(Integer.MIN_VALUE, Integer.MAX_VALUE, "");
     static final ValueForm MILLIS = number(-1, Integer.MAX_VALUE, "ms");
-    /** How long something may take. With 0 or less it would end before it begins, so that means the default here. */
+    /** A timeout. A value of 0 or less would expire immediately, so it selects the default. */
     static final ValueForm DURATION = number(1, Integer.MAX_VALUE, "ms").orDefault();
 
     static final ValueForm TICKS = number(0, Integer.MAX_VALUE, "ticks");
@@ -53,7 +53,7 @@ public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords 
     static final ValueForm CLASS = text("class name");
     static final ValueForm TEXT = text("");
 
-    /** A form with the usual words, which refuses a number that is too small. */
+    /** Creates a form that uses Zookit's own boolean syntax and rejects numbers below the minimum. */
     public ValueForm(Kind kind, long min, long max, String unit) {
         this(kind, min, max, unit, SwitchWords.OWN, Below.REFUSED);
     }
@@ -70,12 +70,12 @@ public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords 
         return new ValueForm(Kind.SWITCH, 0, 0, "", words, Below.REFUSED);
     }
 
-    /** This form, where a number below the least counts as the least. */
+    /** Returns a copy of this form that replaces a number below the minimum with the minimum. */
     ValueForm orLeast() {
         return new ValueForm(kind, min, max, unit, words, Below.LEAST);
     }
 
-    /** This form, where a number below the least counts as if nothing were written. */
+    /** Returns a copy of this form that replaces a number below the minimum with the default. */
     ValueForm orDefault() {
         return new ValueForm(kind, min, max, unit, words, Below.DEFAULT);
     }

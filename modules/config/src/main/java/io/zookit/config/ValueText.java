@@ -5,11 +5,14 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/** How values are written as text: the same rules, and the same words of refusal, for the server's keys and for plugins' settings. */
+/** Parses values and formats the matching error messages, consistently for server keys and plugin settings. */
 public final class ValueText {
     private ValueText() {}
 
-    /** Reads a whole number, decimal or hexadecimal with {@code 0x}; empty when it is none or does not fit in 64 bits. */
+    /**
+     * Parses a decimal integer, or a hexadecimal one with the prefix {@code 0x}. Returns empty if the text is invalid
+     * or the value does not fit in 64 bits.
+     */
     public static OptionalLong number(String text) {
         boolean negative = text.startsWith("-");
         String digits = negative ? text.substring(1) : text;
@@ -24,7 +27,8 @@ public final class ValueText {
     }
 
     /**
-     * Reads a whole number as Java reads a system property: also hexadecimal with {@code 0x} or {@code #}, and octal with a leading 0.
+     * Parses an integer as the JVM parses a system property, which also accepts hexadecimal with {@code 0x} or
+     * {@code #}, and octal with a leading 0.
      */
     static OptionalLong propertyNumber(String text) {
         try {
@@ -34,7 +38,10 @@ public final class ValueText {
         }
     }
 
-    /** Reads a number with or without a fraction, such as {@code 0.02}; empty when it is none, or not a finite one. */
+    /**
+     * Parses a floating-point number such as {@code 0.02}. Returns empty if the text is invalid or the value is not
+     * finite.
+     */
     public static OptionalDouble decimal(String text) {
         try {
             double value = Double.parseDouble(text);
@@ -44,7 +51,10 @@ public final class ValueText {
         }
     }
 
-    /** Reads a switch: {@code true}, {@code yes}, {@code on} or {@code false}, {@code no}, {@code off}, in any case of letters. */
+    /**
+     * Parses a boolean, ignoring case: {@code true}, {@code yes} or {@code on}, and {@code false}, {@code no} or
+     * {@code off}. Returns empty for any other text.
+     */
     public static Optional<Boolean> flag(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> Optional.of(true);
@@ -54,11 +64,11 @@ public final class ValueText {
     }
 
     /**
-     * Says which numbers would have been right, as the end of a message.
+     * Describes the valid range of an integer, for the end of an error message.
      *
-     * @param min the least
-     * @param max the greatest; the greatest of 31 or 63 bits counts as no limit
-     * @param unit the unit, or empty
+     * @param min the minimum
+     * @param max the maximum; the largest int or long value means no limit
+     * @param unit the unit, or an empty string
      */
     public static String expectedNumber(long min, long max, String unit) {
         boolean anyLarge = max == Integer.MAX_VALUE || max >= Long.MAX_VALUE / 1024;
@@ -74,7 +84,7 @@ public final class ValueText {
         return "expected " + range + (unit.isEmpty() || unit.equals("port") ? "." : " (" + unit + ").");
     }
 
-    /** Says which switches would have been right, as the end of a message. */
+    /** Describes the valid boolean values, for the end of an error message. */
     public static String expectedFlag() {
         return "expected true or false.";
     }

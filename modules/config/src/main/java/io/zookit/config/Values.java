@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The values of the keys that the server and its plugins use: checked once, then only looked up. */
+/** The parsed values of the keys that the server and its plugins use. They are validated once, on construction. */
 final class Values {
     private final Map<String, Long> numbers = new HashMap<>();
     private final Map<String, String> texts = new HashMap<>();
@@ -12,8 +12,8 @@ final class Values {
     private final Map<String, Boolean> flags = new HashMap<>();
 
     /**
-     * Reads all values of the keys that the server or its plugins use. A value that cannot be used is reported and its default stands
-     * in for it, so that the reading can go on and find the next problem.
+     * Parses the values of all keys that the server or its plugins use. An invalid value is reported and replaced by
+     * its default, so that the remaining values can still be validated.
      */
     Values(Map<String, ConfigEntry> entries, List<Problem> problems) {
         for (List<Key> group : KeyCatalogue.groups().values()) {
@@ -38,17 +38,17 @@ final class Values {
         }
     }
 
-    /** The value an entry counts as: a plain word or number for the keys that this module reads, else what was written. */
+    /** Returns the effective value of an entry: normalized if this module parses the key, otherwise as written. */
     String text(ConfigEntry entry) {
         return texts.getOrDefault(entry.key(), entry.value());
     }
 
-    /** The value of a number key, or {@code fallback} when it has no default and is not written. */
+    /** Returns the value of an integer key, or {@code fallback} if the key is not set and has no default. */
     long number(String key, long fallback) {
         return numbers.getOrDefault(key, fallback);
     }
 
-    /** The value of a number key with a default. */
+    /** Returns the value of an integer key that has a default. */
     long number(String key) {
         Long value = numbers.get(key);
         if (value == null) {
@@ -57,7 +57,7 @@ final class Values {
         return value;
     }
 
-    /** The value of a key for a number with a fraction. */
+    /** Returns the value of a floating-point key. */
     double decimal(String key) {
         Double value = decimals.get(key);
         if (value == null) {
@@ -66,7 +66,7 @@ final class Values {
         return value;
     }
 
-    /** The value of a switch. */
+    /** Returns the value of a boolean key. */
     boolean flag(String key) {
         Boolean value = flags.get(key);
         if (value == null) {

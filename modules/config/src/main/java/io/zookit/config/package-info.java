@@ -1,14 +1,12 @@
 /**
- * {@code zoo.cfg}, start arguments and system properties as one immutable {@link io.zookit.config.Config}.
+ * Combines {@code zoo.cfg}, command-line arguments and system properties into one immutable
+ * {@link io.zookit.config.Config}.
  *
- * <pre>
- *   zoo.cfg ─► PropertiesText ─┐
- *   arguments ─────────────────┼─► Entries ─► Config ─► typed accessors, plugin settings
- *   -Dzookeeper.* ─────────────┘      │          └────► Problems: everything wrong, all at once
- *                                KeyCatalogue
- * </pre>
+ * <p>{@code PropertiesText} parses the file, and {@code Entries} merges its entries with the other sources. The
+ * configuration provides typed accessors and plugin settings, and reports all problems at once.
  *
- * Start reading at {@link io.zookit.config.Config}; every known key stands in {@link io.zookit.config.KeyCatalogue}.
+ * <p>Start reading at {@link io.zookit.config.Config}. Every known key is listed in
+ * {@link io.zookit.config.KeyCatalogue}.
  */
 @NullMarked
 package io.zookit.config;
