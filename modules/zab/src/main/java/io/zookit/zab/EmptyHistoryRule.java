@@ -48,7 +48,7 @@ final class EmptyHistoryRule {
         }
         // An origin is unknown. If the histories were the same, this one would contain every write that was committed
         // before its end.
-        return theirs.committed()
-                && (theirs.zxid() <= core.log.lastZxid() || Zxid.epoch(theirs.zxid()) < core.epochs.current());
+        // The current epoch proves nothing: a candidate enters an epoch that may never be established.
+        return theirs.committed() && theirs.zxid() <= core.log.lastZxid();
     }
 }

@@ -99,11 +99,23 @@ final class ServerMistakes {
                     List.of(new Edit(PIPELINE, "LearnerStep", "consensus.sync();", "synced();"))),
             entry(
                     Mutant.CLIENT_TAKEN_BACK_IN_TIME,
-                    List.of(new Edit(
-                            PIPELINE,
-                            "ConnectStep",
-                            "if (request.lastZxidSeen() > Math.max(state.tree().lastZxid(), role.epochZxid())) {",
-                            "if (request.lastZxidSeen() < 0) {"))),
+                    List.of(
+                            new Edit(
+                                    PIPELINE,
+                                    "ConnectStep",
+                                    "if (request.lastZxidSeen() > Math.max(state.tree().lastZxid(), role.epochZxid())) {",
+                                    "if (request.lastZxidSeen() < 0) {"),
+                            // The move transaction would bring the server up to date, so it is skipped as well.
+                            new Edit(
+                                    PIPELINE,
+                                    "ConnectStep",
+                                    "moves.request(connection, request.sessionId(), timeoutMillis);",
+                                    "Session<ClientConnection> known = state.sessions().find(request.sessionId());\n"
+                                            + "if (known != null && request.lastZxidSeen() > state.tree().lastZxid()) {\n"
+                                            + "    goOn(connection, known, timeoutMillis);\n"
+                                            + "} else {\n"
+                                            + "    moves.request(connection, request.sessionId(), timeoutMillis);\n"
+                                            + "}"))),
             entry(
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
                     List.of(new Edit(PIPELINE, "RoleStep", "hold.again(connection, undecided);", ""))),
