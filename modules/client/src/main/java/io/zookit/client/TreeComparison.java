@@ -165,11 +165,14 @@ final class TreeComparison {
         if (listing.children() != null) {
             found(path, listing.children(), deep);
         } else if (listing.refusal() == ErrorCode.NO_NODE) {
-            boolean mayBeHeld = !complete && path.equals(root) && known.find(path) == null;
+            boolean mayBeHeld = !complete && known.find(path) == null;
             gone(path);
-            if (mayBeHeld) {
+            if (mayBeHeld && path.equals(root)) {
                 // No parent is read that could report this deletion as a change of its children.
                 tell(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
+            } else if (mayBeHeld) {
+                // Deleted after its parent was read. The event was dropped, because this read was pending.
+                tell(WatchEvent.Type.CHILDREN_CHANGED, ZnodePath.parent(path), WatchEvent.NO_ZXID);
             }
         } else if (deep) {
             // What the client has heard of below it, it may well read.
