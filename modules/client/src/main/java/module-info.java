@@ -1,10 +1,10 @@
-/** A client of ZooKeeper's protocol: asynchronous, with a blocking face. */
-@SuppressWarnings("module") // Read later than this: the packages of other modules that it exports types of.
+/** An asynchronous client for ZooKeeper's protocol, with a blocking view. */
+@SuppressWarnings("module") // Some modules named here may be compiled after this one.
 module io.zookit.client {
     requires transitive io.zookit.model;
     requires io.zookit.wire;
     requires org.slf4j;
-    // A process that loads plugins leaves these two to them, so what speaks to a server by TLS or SASL adds them.
+    // Optional: a process that loads plugins omits these two, and tools that use TLS or SASL add them.
     requires static io.zookit.sasl;
     requires static io.zookit.tls;
     requires static org.jspecify;

@@ -4,5 +4,5 @@ import io.zookit.model.Acl;
 import io.zookit.model.Stat;
 import java.util.List;
 
-/** Who may do what with a znode. */
+/** The ACL of a znode, with the znode's stat. */
 public record AccessList(List<Acl> entries, Stat stat) {}

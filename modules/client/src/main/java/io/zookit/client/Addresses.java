@@ -15,23 +15,21 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Where to connect next: the servers in turn, each at all the addresses that its name has at that moment. One name may stand for a whole
- * ensemble.
+ * Selects the next address to connect to. Goes through the servers round-robin and tries every address that a host name
+ * currently resolves to, because one name may cover a whole ensemble.
  */
 final class Addresses {
-    /** How names become addresses. */
+    /** Resolves host names. */
     interface Lookup {
         InetAddress[] addresses(String host) throws UnknownHostException;
     }
 
-    /**
-     * A server at one of its addresses.
-     */
+    /** A server and one of its resolved addresses. */
     record Place(Server server, InetAddress address) {
         /**
-         * Begins to connect, and says whether the connection stands at once.
+         * Starts to connect, and returns whether the connection was established immediately.
          *
-         * @throws IOException also for an IPv6 address in a process that knows IPv4 alone
+         * @throws IOException also for an IPv6 address in an IPv4-only process
          */
         boolean connect(SocketChannel channel) throws IOException {
             try {
@@ -62,9 +60,9 @@ final class Addresses {
     }
 
     /**
-     * The next one. Asks for the name of a server when its turn comes.
+     * Returns the next address. A host name is resolved each time its server is reached in the rotation.
      *
-     * @throws UnknownHostException when that name has no address
+     * @throws UnknownHostException if that name does not resolve
      */
     Place next() throws UnknownHostException {
         if (left.isEmpty()) {
@@ -82,22 +80,22 @@ final class Addresses {
         return next;
     }
 
-    /** Whether every server has had its turn. */
+    /** Returns whether every server has been tried in this pass. */
     boolean isRoundOver() {
         return left.isEmpty() && turn == 0;
     }
 
-    /** How many places there are, as far as the names that were asked for last say. */
+    /** Estimates the number of addresses from the most recent lookup. */
     int count() {
         return servers.size() - 1 + lastFound;
     }
 
-    /** Forgets addresses that may be old. */
+    /** Discards resolved addresses, which may be stale. */
     void forget() {
         left.clear();
     }
 
-    /** Puts a place before all others. */
+    /** Makes an address the next one to try. */
     void prefer(Place place) {
         left.addFirst(place);
     }

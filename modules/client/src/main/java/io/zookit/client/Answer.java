@@ -7,9 +7,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * An answer to come. The thread that delivers answers would wait for ever for one: it is told so instead.
+ * The future of a response. Blocking on it from the callback thread would deadlock, so such a call throws instead.
  *
- * @param <T> what the answer is read as
+ * @param <T> the type of the result
  */
 final class Answer<T> extends CompletableFuture<T> {
     private final BooleanSupplier delivers;

@@ -27,12 +27,12 @@ public final class BlockingClient {
         this.client = client;
     }
 
-    /** Creates a znode for everyone; returns its path, which has a number at its end for a sequential one. */
+    /** Creates a znode with an open ACL and returns its path, including the sequence number if it is sequential. */
     public String create(String path, byte @Nullable [] data, CreateMode mode) {
         return await(client.create(path, data, mode));
     }
 
-    /** Creates a znode; returns its path, which has a number at its end for a sequential one. */
+    /** Creates a znode and returns its path, including the sequence number if it is sequential. */
     public String create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
         return await(client.create(path, data, mode, acl, ttlMillis));
     }
@@ -58,7 +58,10 @@ public final class BlockingClient {
         await(client.delete(path, version));
     }
 
-    /** The facts about a znode, if it is there. The watcher hears of its next change, also when it comes to be. */
+    /**
+     * Returns the stat of a znode, or empty if it does not exist. The watcher is notified of the next change, including
+     * the znode's creation.
+     */
     public Optional<Stat> stat(String path, @Nullable Consumer<WatchEvent> watcher) {
         try {
             return Optional.of(read(() -> client.stat(path, watcher)));
@@ -70,62 +73,64 @@ public final class BlockingClient {
         }
     }
 
-    /** Data and facts. */
+    /** Returns the data and stat of a znode. */
     public Data get(String path) {
         return get(path, null);
     }
 
-    /** Data and facts. The watcher hears of the next change of either. */
+    /**
+     * Returns the data and stat of a znode. The watcher is notified when the data is next set or the znode is deleted.
+     */
     public Data get(String path, @Nullable Consumer<WatchEvent> watcher) {
         return read(() -> client.get(path, watcher));
     }
 
-    /** The names of the children. */
+    /** Returns the names of a znode's children. */
     public List<String> children(String path) {
         return children(path, null).names();
     }
 
-    /** The children. The watcher hears when one comes or goes. */
+    /** Returns the children of a znode. The watcher is notified when a child is next created or deleted. */
     public Children children(String path, @Nullable Consumer<WatchEvent> watcher) {
         return read(() -> client.children(path, watcher));
     }
 
-    /** Replaces the data. */
+    /** Sets the data of a znode and returns its new stat. */
     public Stat set(String path, byte @Nullable [] data, int version) {
         return await(client.set(path, data, version));
     }
 
-    /** Who may do what. */
+    /** Returns the ACL of a znode. */
     public AccessList accessList(String path) {
         return read(() -> client.accessList(path));
     }
 
-    /** Replaces who may do what. The version is that of the ACL. */
+    /** Sets the ACL of a znode. The version is the expected ACL version. */
     public Stat setAccessList(String path, List<Acl> acl, int version) {
         return await(client.setAccessList(path, acl, version));
     }
 
-    /** Returns once the connected server knows everything that was committed before. */
+    /** Waits until the connected server has applied everything that was committed before this call. */
     public void sync(String path) {
         read(() -> client.sync(path));
     }
 
-    /** The ephemeral znodes of this session whose paths begin with a text. */
+    /** Returns the paths of this session's ephemeral znodes that start with a prefix. */
     public List<String> ephemerals(String prefix) {
         return read(() -> client.ephemerals(prefix));
     }
 
-    /** How many znodes stand below a path. */
+    /** Returns the number of descendants of a znode. */
     public int descendants(String path) {
         return read(() -> client.descendants(path));
     }
 
-    /** Who this client is to the server. */
+    /** Returns the identities that the server has authenticated for this client ({@code whoAmI}). */
     public List<Id> identities() {
         return read(() -> client.identities());
     }
 
-    /** Sets a watch that stays until it is removed. */
+    /** Adds a persistent watch, which remains until it is removed. */
     public void watch(String path, WatchMode mode, Consumer<WatchEvent> watcher) {
         read(() -> client.watch(path, mode, watcher));
     }
@@ -135,17 +140,17 @@ public final class BlockingClient {
         read(() -> client.removeWatches(path, type, false));
     }
 
-    /** Reads the data of several znodes, all as they were at one moment. */
+    /** Reads the data of several znodes atomically ({@code multiRead}). */
     public DataTogether getTogether(List<String> paths) {
         return read(() -> client.getTogether(paths));
     }
 
-    /** Makes several changes in one transaction: all of them or none. */
+    /** Applies several changes atomically, in one transaction. */
     public List<Change.Result> multi(List<Change> changes) {
         return await(client.multi(changes));
     }
 
-    /** Adds an identity to this client, on this connection and all later ones. */
+    /** Adds credentials for this connection and all later ones ({@code addAuth}). */
     public void authenticate(String scheme, byte[] secret) {
         await(client.authenticate(scheme, secret));
     }

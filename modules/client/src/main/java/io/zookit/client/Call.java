@@ -9,40 +9,38 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request on its way: encoded by the thread that makes it, then owned by the I/O thread.
+ * A pending request. The calling thread encodes it; afterwards it is used only by the I/O thread.
  *
- * @param <T> what its answer is read as
+ * @param <T> the type of the result
  */
 final class Call<T> {
-    /** How the body of a good answer is read. */
+    /** Decodes the body of a successful response. */
     interface Reading<T> {
-        /**
-         * @throws ClientException when the answer is a refusal
-         */
+        /** @throws ClientException if the body reports an error */
         T read(JuteReader body);
     }
 
-    /** What a request asks to hear later. */
+    /** The watch that a request sets. */
     record Watching(Watches.Kind kind, String path, Consumer<WatchEvent> watcher) {}
 
     /**
-     * What a request wants to hear no more.
+     * The watches that a request removes.
      *
-     * @param evenAlone whether the client forgets the watchers as well when no server hears of it
+     * @param evenAlone whether to remove the watchers locally if no server is connected
      */
     record Unwatching(WatchType type, String path, boolean evenAlone) {}
 
     /**
-     * A watcher that is to hear no more of a path, while others may.
+     * The removal of one watcher from a path; other watchers remain.
      *
-     * @param removal has the server forget the watch, if there are no others
+     * @param removal the request that removes the server's watch if no other watcher needs it
      */
     record Undoing(WatchType type, String path, Consumer<WatchEvent> watcher, Call<?> removal) {}
 
     final OpCode operation;
-    /** Of the request on the wire. */
+    /** The operation code on the wire. */
     int number;
-    /** As the client names it; empty when the request is for no znode. */
+    /** The path without the chroot; empty if the request has no path. */
     final String path;
 
     final byte[] body;
@@ -53,14 +51,14 @@ final class Call<T> {
     @Nullable
     Watching watching;
 
-    /** There when the watcher has left before the watch was set. */
+    /** Set if the watcher was removed before the watch was registered. */
     @Nullable
     Undoing undoing;
 
     @Nullable
     Unwatching unwatching;
 
-    /** Whether the answer of another connection would be of no use. */
+    /** Whether the request is meaningful only on the current connection, and so is never resent. */
     boolean forThisConnection;
 
     /** Whether this is a read whose connection ended after a later write had been sent. Resent, it could return the effect of that write. */
@@ -68,15 +66,15 @@ final class Call<T> {
     /** The client's chroot, for error messages; empty if it has none. */
     String chroot = "";
 
-    /** The number of this request on its connection. */
+    /** The request's id on its connection. */
     int xid;
     /** When the request was put into the output buffer of that connection. */
     long sentAt;
-    /** When the client gives up waiting for a connection; set when the I/O thread takes the call. */
+    /** The deadline for getting a connection; set when the I/O thread accepts the call. */
     long patienceEnds;
-    /** How many connections have ended while this was the first request without an answer. */
+    /** The number of connections lost while this was the oldest outstanding request. */
     int losses;
-    /** Up to where the server had come when it answered; set before the answer is read. */
+    /** The zxid in the response header; set before the body is decoded. */
     long zxid;
 
     Call(OpCode operation, String path, byte[] body, Reading<T> reading, CompletableFuture<T> result, Room room) {
@@ -89,7 +87,7 @@ final class Call<T> {
         this.room = room;
     }
 
-    /** Whether asking twice is the same as asking once. */
+    /** Returns whether the request can safely be resent. */
     boolean isRepeatable() {
         return !forThisConnection && (isRead() || operation == OpCode.CLOSE_SESSION);
     }
@@ -122,7 +120,7 @@ final class Call<T> {
         };
     }
 
-    /** Reads the answer. The returned step tells the caller. */
+    /** Decodes the response and returns the callback that completes the future. */
     Runnable answered(JuteReader reply) {
         T value;
         try {
@@ -136,7 +134,10 @@ final class Call<T> {
         };
     }
 
-    /** The step that tells the caller that the server has refused the request, or could not say what has become of it. */
+    /**
+     * Returns the callback that fails the future with the server's error code. Some codes leave the outcome of a write
+     * unknown.
+     */
     Runnable refused(ErrorCode code) {
         boolean open =
                 switch (code) {
@@ -146,7 +147,7 @@ final class Call<T> {
         return failed(code, open, path.isEmpty() ? code.toString() : code + ": " + path);
     }
 
-    /** The step that tells the caller of a failure. */
+    /** Returns the callback that fails the future. */
     Runnable failed(ErrorCode code, boolean mayHaveHappened, String why) {
         return failed(new ClientException(code, path, mayHaveHappened, overtaken, why));
     }

@@ -12,13 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread on which watchers and the stages of answers run, in the order in which the server has sent them. What the I/O thread has
- * gathered it hands over together. When callers and watchers fall behind, the I/O thread stops reading until they have caught up.
+ * The single thread that runs watchers and the dependent stages of futures, in the order of the server's messages. The
+ * I/O thread collects callbacks and hands them over in batches. If this thread falls behind, the I/O thread stops
+ * reading until it has caught up (backpressure).
  */
 final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackThread.class);
 
-    /** So much may have been read and not yet been delivered. */
+    /** The limit on bytes that have been read but not yet delivered. */
     private static final long BEHIND_BYTES_MAX = 8 * 1024 * 1024;
 
     private static final int CLOSE_PATIENCE_SECONDS = 5;
@@ -38,12 +39,12 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
         });
     }
 
-    /** Sets the listener that is told when reading can go on. */
+    /** Sets the listener that is called when reading can resume. */
     void onCaughtUp(Runnable listener) {
         caughtUp = listener;
     }
 
-    /** Whether the current thread is this one. */
+    /** Returns whether the caller runs on the callback thread. */
     boolean isCurrent() {
         return Thread.currentThread() == thread;
     }
@@ -58,9 +59,9 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     }
 
     /**
-     * Has the thread run what was gathered.
+     * Submits the collected callbacks to the thread.
      *
-     * @param bytes the size of the answers and events that it was gathered from, however many reads they took
+     * @param bytes the total size of the responses and events behind them, even if they took several reads
      */
     void handOver(int bytes) {
         List<Runnable> steps = takeGathered();
@@ -71,7 +72,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
         try {
             executor.execute(() -> run(steps, bytes));
         } catch (RejectedExecutionException closed) {
-            // The client is closed: who still waits hears of it here, as the callback thread is gone.
+            // The client is closed and the callback thread has ended, so complete the remaining futures here.
             run(steps, bytes);
         }
     }
@@ -104,7 +105,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
         LOG.warn(problem);
     }
 
-    /** Waits for what was handed over, but not for ever for a watcher that hangs. */
+    /** Waits for the submitted callbacks, with a timeout in case a watcher hangs. */
     @Override
     public void close() {
         executor.shutdown();

@@ -9,36 +9,39 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of a session that are not done: some wait for a connection, some for their answers. Servers answer in order. */
+/**
+ * The pending requests of a session: those waiting for a connection, and those waiting for a response. Servers respond
+ * in request order.
+ */
 final class Calls {
-    /** After so many connections that have ended at the same request, it is that request which ends them. */
+    /** A request that was the oldest outstanding one at this many connection losses is assumed to cause them. */
     private static final int LOSSES_MAX = 3;
 
     private final Deque<Call<?>> unsent = new ArrayDeque<>();
     private final Deque<Call<?>> unanswered = new ArrayDeque<>();
     private int lastXid;
 
-    /** Keeps a request for the next connection. */
+    /** Queues a request until it can be sent. */
     void hold(Call<?> call) {
         unsent.add(call);
     }
 
-    /** A request leaves: gives it its number. */
+    /** Assigns an xid to a request and records it as outstanding. */
     void send(Call<?> call) {
         call.xid = nextXid();
         unanswered.addLast(call);
     }
 
-    /** For a request that no caller waits for. */
+    /** Allocates an xid. Also used for internal requests that have no caller. */
     int nextXid() {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
         return lastXid;
     }
 
     /**
-     * The request that an answer is for.
+     * Removes and returns the request that a response belongs to.
      *
-     * @throws WireFormatException when it is not the one whose turn it is
+     * @throws WireFormatException if the xid is not that of the oldest outstanding request
      */
     Call<?> take(int xid) {
         Call<?> call = unanswered.pollFirst();
@@ -52,7 +55,7 @@ final class Calls {
         return call;
     }
 
-    /** All that wait for a connection, in order; nothing waits afterwards. */
+    /** Removes and returns all unsent requests, in order. */
     List<Call<?>> takeUnsent() {
         List<Call<?>> waiting = new ArrayList<>(unsent);
         unsent.clear();
@@ -60,10 +63,10 @@ final class Calls {
     }
 
     /**
-     * Handles the end of the connection. Outstanding reads wait for the next one, unless a write was sent after them: requests must take effect
-     * in the order sent, and that write may have been executed.
+     * Handles a connection loss. Outstanding reads wait for the next connection, unless a write was sent after them:
+     * requests must take effect in the order sent, and that write may have been executed.
      *
-     * @param patienceEnds when they give up
+     * @param patienceEnds the deadline for getting the next connection
      * @return the requests that fail, in order
      */
     Deque<Call<?>> lose(long patienceEnds) {
@@ -90,7 +93,7 @@ final class Calls {
         return lost;
     }
 
-    /** Those whose callers have waited long enough for a connection. */
+    /** Removes and returns the requests that have timed out waiting for a connection. */
     List<Call<?>> takeImpatient(long now) {
         List<Call<?>> impatient = new ArrayList<>();
         unsent.removeIf(call -> {
@@ -103,19 +106,19 @@ final class Calls {
         return impatient;
     }
 
-    /** When the first of those that wait for a connection gives up, or {@code null}. */
+    /** Returns the deadline of the oldest unsent request, or {@code null} if there is none. */
     @Nullable
     Long firstPatienceEnds() {
         Call<?> first = unsent.peekFirst();
         return first == null ? null : first.patienceEnds;
     }
 
-    /** Whether a request that is under way sets a watch of a type on a path. */
+    /** Returns whether a pending request sets a watch of the given type on the path. */
     boolean isWatching(WatchType type, String path) {
         return watching(type, path).findAny().isPresent();
     }
 
-    /** A watcher is to hear no more: the watches that are being set for it are of no use. */
+    /** Marks the pending requests that would register a watcher that has been removed. */
     void undo(Call.Undoing undoing) {
         watching(undoing.type(), undoing.path())
                 .filter(call -> call.watching != null && call.watching.watcher().equals(undoing.watcher()))
@@ -129,7 +132,7 @@ final class Calls {
                         && call.watching.path().equals(path));
     }
 
-    /** Those that were sent and have no answer; nothing waits for one afterwards. */
+    /** Removes and returns all requests that were sent and have no response. */
     List<Call<?>> takeUnanswered() {
         List<Call<?>> sent = new ArrayList<>(unanswered);
         unanswered.clear();

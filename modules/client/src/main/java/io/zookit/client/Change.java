@@ -6,64 +6,64 @@ import io.zookit.model.Stat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One of several changes that are made together. */
+/** One operation of a multi, which applies its operations atomically. */
 public sealed interface Change {
-    /** The znode that changes. */
+    /** Returns the path of the znode. */
     String path();
 
     /**
-     * A new znode.
+     * Creates a znode.
      *
-     * @param path for a sequential one, what its number is added to
-     * @param ttlMillis only looked at when the mode has a time to live
+     * @param path the path; for a sequential znode, the prefix of the sequence number
+     * @param ttlMillis the time to live; ignored unless the mode has a TTL
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis)
             implements Change {
-        /** For everyone, as long as it is not deleted. */
+        /** Creates a persistent znode with an open ACL. */
         public Create(String path, byte @Nullable [] data) {
             this(path, data, CreateMode.PERSISTENT, Acl.OPEN_UNSAFE, 0);
         }
     }
 
     /**
-     * Other data.
+     * Sets the data of a znode.
      *
-     * @param version what the version has to be, or {@link Client#ANY_VERSION}
+     * @param version the expected version, or {@link Client#ANY_VERSION}
      */
     @SuppressWarnings("ArrayRecordComponent")
     record SetData(String path, byte @Nullable [] data, int version) implements Change {
-        /** Whatever the version. */
+        /** Sets the data regardless of the version. */
         public SetData(String path, byte @Nullable [] data) {
             this(path, data, Client.ANY_VERSION);
         }
     }
 
     /**
-     * The end of a znode.
+     * Deletes a znode.
      *
-     * @param version what the version has to be, or {@link Client#ANY_VERSION}
+     * @param version the expected version, or {@link Client#ANY_VERSION}
      */
     record Delete(String path, int version) implements Change {
-        /** Whatever the version. */
+        /** Deletes the znode regardless of its version. */
         public Delete(String path) {
             this(path, Client.ANY_VERSION);
         }
     }
 
     /**
-     * No change, but a condition for the others: the znode is there.
+     * Fails the multi unless a znode exists with the expected version. Changes nothing.
      *
-     * @param version what its version has to be, or {@link Client#ANY_VERSION}
+     * @param version the expected version, or {@link Client#ANY_VERSION}
      */
     record Check(String path, int version) implements Change {}
 
     /**
-     * What has come of a change.
+     * The result of one operation.
      *
-     * @param path the znode; with its number for a sequential one
-     * @param stat the facts about it as far as the server tells them: Apache ZooKeeper 3.4 does not for a new one, and none does for
-     *     {@link Delete} and {@link Check}
+     * @param path the path of the znode, including the sequence number if it is sequential
+     * @param stat the znode's stat, or {@code null} if the server returns none. Apache ZooKeeper 3.4 returns none for a
+     *     create, and no server returns one for {@link Delete} or {@link Check}
      */
     record Result(String path, @Nullable Stat stat) {}
 }

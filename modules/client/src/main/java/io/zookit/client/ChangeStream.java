@@ -25,19 +25,19 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the callback thread. Only {@link #zxid} and {@link #close} are thread-safe.
  */
 public final class ChangeStream implements AutoCloseable {
-    /** Begins with what is there. */
+    /** The position of a stream that starts by delivering the whole subtree. */
     static final long FROM_NOTHING = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeStream.class);
 
     private enum Phase {
-        /** There is no server. */
+        /** Disconnected. */
         AWAY,
-        /** The watch is being set, or the server tells what the stream has missed: events tell nothing new. */
+        /** Setting the watch or replaying missed changes. Events are redundant and ignored. */
         CATCHING_UP,
-        /** Znodes are read: events tell of those that were read already. */
+        /** Reading the subtree. Events are delivered only for znodes that have already been read. */
         COMPARING,
-        /** Events tell everything. */
+        /** All changes arrive as events. */
         LIVE,
         ENDED
     }
@@ -49,21 +49,22 @@ public final class ChangeStream implements AutoCloseable {
 
     private TreeComparison comparison;
     private Phase phase = Phase.AWAY;
-    /** Counts connections: what was asked on an earlier one is of no use. */
+    /** A connection counter, used to ignore responses to requests from an earlier connection. */
     private int connection;
-    /** Whether the znodes have to be read before the stream can go on. */
+    /** Whether the subtree must be read before the stream can continue. */
     private boolean compares;
-    /** All changes up to this zxid were told. */
+    /** All changes up to this zxid have been delivered. */
     private volatile long toldUpTo;
-    /** The newest transaction of which anything was told, and what: a connection may end in its midst. */
+    /**
+     * The newest transaction from which changes were delivered. Those changes are kept too, because a connection may be
+     * lost in the middle of a transaction's events.
+     */
     private long newestZxid = WatchEvent.NO_ZXID;
 
     private final List<WatchEvent> newest = new ArrayList<>();
     private ArrayDeque<WatchEvent> toldBefore = new ArrayDeque<>();
 
-    /**
-     * @param since all changes up to this zxid are known to the listener, or {@link #FROM_NOTHING}
-     */
+    /** @param since the zxid up to which the listener already has all changes, or {@link #FROM_NOTHING} */
     ChangeStream(String path, long since, ChangeListener listener, StreamRequests requests) {
         this.path = path;
         this.listener = listener;
@@ -81,7 +82,7 @@ public final class ChangeStream implements AutoCloseable {
         return toldUpTo;
     }
 
-    /** Ends the stream. What was not told by then is not told any more. Any thread. */
+    /** Closes the stream asynchronously. Changes not delivered by then are dropped. Thread-safe. */
     @Override
     public void close() {
         requests.later(() -> {
@@ -96,7 +97,7 @@ public final class ChangeStream implements AutoCloseable {
         return phase == Phase.ENDED;
     }
 
-    /** A server serves the session. */
+    /** Called when the session is connected. */
     void served() {
         if (phase == Phase.AWAY) {
             guard(this::begin);
@@ -104,9 +105,9 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     /**
-     * The connection is gone.
+     * Called when the connection is lost.
      *
-     * @param settled each event up to this zxid has come
+     * @param settled all events up to this zxid have been received
      */
     void lost(long settled) {
         if (phase == Phase.ENDED) {
@@ -123,7 +124,7 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    /** The session, or the stream, is over. */
+    /** Ends the stream because it has failed or the session has ended. */
     void end(ClientException why) {
         if (phase != Phase.ENDED) {
             tell(() -> listener.ended(why));
@@ -259,14 +260,14 @@ public final class ChangeStream implements AutoCloseable {
             } else {
                 tell(event);
                 if (phase == Phase.LIVE) {
-                    // There may be more of the same transaction.
+                    // More events of the same transaction may follow.
                     toldUpTo = Math.max(toldUpTo, event.zxid() - 1);
                 }
             }
         }
     }
 
-    /** The program has removed the watch, and may not know that it is in use. */
+    /** Sets the watch again after the application has removed it, possibly unaware that the stream uses it. */
     void removed() {
         if (phase != Phase.AWAY && phase != Phase.ENDED) {
             comparison.lost();
@@ -284,7 +285,7 @@ public final class ChangeStream implements AutoCloseable {
         hear(change);
     }
 
-    /** Changes of the last transaction may have been told before the connection ended. */
+    /** Skips changes of the last transaction that were delivered before the connection was lost. */
     private void tellDifference(WatchEvent change) {
         if (!toldBefore.remove(change)) {
             hear(change);
@@ -295,7 +296,7 @@ public final class ChangeStream implements AutoCloseable {
         tell(() -> listener.changed(change));
     }
 
-    /** A listener that fails hears of what comes next all the same. */
+    /** Calls the listener. An exception is logged and does not end the stream. */
     private void tell(Runnable news) {
         if (phase != Phase.ENDED) {
             try {
@@ -310,7 +311,7 @@ public final class ChangeStream implements AutoCloseable {
         ask(answer, next, this::refused);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The guard lets no failure through.
+    @SuppressWarnings("FutureReturnValueIgnored") // guard() catches every failure.
     private <T> void ask(CompletableFuture<T> answer, Consumer<T> next, Consumer<ClientException> refusal) {
         int asked = connection;
         answer.whenComplete((value, failure) -> guard(() -> {
@@ -334,13 +335,13 @@ public final class ChangeStream implements AutoCloseable {
     private void refused(ClientException failure) {
         switch (failure.code()) {
             case CONNECTION_LOSS, SESSION_EXPIRED, AUTH_FAILED -> {
-                // The end of the connection, or of the session, is told next.
+                // The stream is notified of the connection loss or the end of the session next.
             }
             case NOT_READ_ONLY -> {
                 // A server without a quorum rejects the sync. The stream resumes on the next connection.
             }
             case THROTTLED_OP -> {
-                // The server has too much to do, and has had the stream wait before it said so.
+                // The server is overloaded. It has already delayed the request, so retry immediately.
                 comparison.lost();
                 begin();
             }
@@ -348,7 +349,7 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    /** A stream that has made a mistake says so, and does not go on as if nothing were missing. */
+    /** Ends the stream on an internal error, so that it never continues with changes missing. */
     private void guard(Runnable step) {
         try {
             step.run();

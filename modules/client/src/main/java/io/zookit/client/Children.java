@@ -4,8 +4,8 @@ import io.zookit.model.Stat;
 import java.util.List;
 
 /**
- * The children of a znode.
+ * The children of a znode, with the znode's stat.
  *
- * @param names their names without the path, in no order
+ * @param names the children's names without the parent's path, in no particular order
  */
 public record Children(List<String> names, Stat stat) {}

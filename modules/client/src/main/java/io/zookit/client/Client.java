@@ -37,9 +37,9 @@ public final class Client implements AutoCloseable {
     public static final int ANY_VERSION = -1;
 
     private static final int DATA_ROOM = 256;
-    /** As much as a server with the default settings can hold in a znode, with room for large lists of children. */
+    /** The maximum response size. Far above the default znode size limit, to allow for long lists of children. */
     private static final int ANSWER_BYTES_MAX = 64 * 1024 * 1024;
-    /** So much of requests may wait for answers. */
+    /** The maximum total size of pending requests. */
     private static final long WAITING_BYTES_MAX = 64L * 1024 * 1024;
 
     private static final int CLOSE_PATIENCE_MILLIS = 5_000;
@@ -92,18 +92,18 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Checks a connect string without connecting.
+     * Validates a connect string without connecting.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is invalid
      */
     public static void checkServers(String servers) {
         ServerList.parse(servers, new Random());
     }
 
     /**
-     * Begins to connect, and returns at once: requests wait for the connection.
+     * Starts to connect and returns immediately. Requests wait for the connection.
      *
-     * @throws IllegalArgumentException when an option cannot be used
+     * @throws IllegalArgumentException if an option is invalid
      */
     public static Client connect(ClientOptions options) {
         return connect(options, InetAddress::getAllByName);
@@ -120,9 +120,9 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Waits for an answer.
+     * Waits for a future and returns its result.
      *
-     * @throws ClientException when the request failed
+     * @throws ClientException if the request failed
      */
     public static <T> T await(CompletableFuture<T> answer) {
         try {
@@ -140,12 +140,12 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** The same requests, each of which waits for its answer. */
+    /** Returns a blocking view of this client. */
     public BlockingClient blocking() {
         return new BlockingClient(this);
     }
 
-    /** What the session is at the moment. */
+    /** Returns the current session state. */
     public SessionState state() {
         return session.state();
     }
@@ -164,17 +164,20 @@ public final class Client implements AutoCloseable {
         return session.isCertain(now());
     }
 
-    /** Adds one that hears each later change of the session's state, on the thread of answers and watchers. When it fails, that is logged. */
+    /**
+     * Adds a listener for later changes of the session state. It runs on the callback thread, and exceptions from it
+     * are logged.
+     */
     public void addStateListener(Consumer<SessionState> listener) {
         stateListeners.add(listener);
     }
 
-    /** Removes one of them. */
+    /** Removes a state listener. */
     public void removeStateListener(Consumer<SessionState> listener) {
         stateListeners.remove(listener);
     }
 
-    /** The number by which the servers know the session; 0 before the first of them has answered. */
+    /** Returns the session id, or 0 before the session is established. */
     public long sessionId() {
         return session.sessionId();
     }
@@ -184,12 +187,12 @@ public final class Client implements AutoCloseable {
         return servers.chroot();
     }
 
-    /** Creates a znode for everyone, and answers with its path, which has a number at its end for a sequential one. */
+    /** Creates a znode with an open ACL and returns its path, including the sequence number if it is sequential. */
     public CompletableFuture<String> create(String path, byte @Nullable [] data, CreateMode mode) {
         return create(path, data, mode, Acl.OPEN_UNSAFE, 0);
     }
 
-    /** Creates a znode and answers with its path, which has a number at its end for a sequential one. */
+    /** Creates a znode and returns its path, including the sequence number if it is sequential. */
     public CompletableFuture<String> create(
             String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
         return create(
@@ -198,7 +201,7 @@ public final class Client implements AutoCloseable {
                 answer -> servers.toClient(answer.readRequiredString()));
     }
 
-    /** Creates a znode and answers with its path and the facts about it. Apache ZooKeeper 3.4 does not know this request. */
+    /** Creates a znode and returns its path and stat. Apache ZooKeeper 3.4 does not support this request. */
     public CompletableFuture<Change.Result> createWithStat(
             String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
         OpCode usual = Requests.creation(mode);
@@ -245,7 +248,7 @@ public final class Client implements AutoCloseable {
         return send(operation, created.path(), body.toByteArray(), reading);
     }
 
-    /** Deletes a znode without children, and answers with its path. */
+    /** Deletes a znode that has no children, and returns its path. */
     public CompletableFuture<String> delete(String path, int version) {
         return send(OpCode.DELETE, path, Requests.pathAndNumber(toServer(path), version), answer -> path);
     }
@@ -267,42 +270,47 @@ public final class Client implements AutoCloseable {
         return new SubtreeDeletion(this, path).start();
     }
 
-    /** The facts about a znode; fails with {@link ErrorCode#NO_NODE} when it is not there. The watcher hears of its next change. */
+    /**
+     * Returns the stat of a znode ({@code exists}), or fails with {@link ErrorCode#NO_NODE}. The watcher is notified of
+     * the next change, including the znode's creation.
+     */
     public CompletableFuture<Stat> stat(String path, @Nullable Consumer<WatchEvent> watcher) {
         return read(OpCode.EXISTS, path, JuteReader::readStat, Watches.Kind.DATA, watcher);
     }
 
-    /** Data and facts. The watcher hears of the next change of either. */
+    /**
+     * Returns the data and stat of a znode. The watcher is notified when the data is next set or the znode is deleted.
+     */
     public CompletableFuture<Data> get(String path, @Nullable Consumer<WatchEvent> watcher) {
         return read(OpCode.GET_DATA, path, Requests::data, Watches.Kind.DATA, watcher);
     }
 
-    /** The children. The watcher hears when one comes or goes. */
+    /** Returns the children of a znode. The watcher is notified when a child is next created or deleted. */
     public CompletableFuture<Children> children(String path, @Nullable Consumer<WatchEvent> watcher) {
         return read(OpCode.GET_CHILDREN2, path, Requests::children, Watches.Kind.CHILDREN, watcher);
     }
 
-    /** Replaces the data. */
+    /** Sets the data of a znode and returns its new stat. */
     public CompletableFuture<Stat> set(String path, byte @Nullable [] data, int version) {
         return send(OpCode.SET_DATA, path, Requests.setData(toServer(path), data, version), JuteReader::readStat);
     }
 
-    /** Who may do what. */
+    /** Returns the ACL of a znode. */
     public CompletableFuture<AccessList> accessList(String path) {
         return send(OpCode.GET_ACL, path, Requests.path(toServer(path)), Requests::accessList);
     }
 
-    /** Replaces who may do what. The version is that of the ACL. */
+    /** Sets the ACL of a znode. The version is the expected ACL version. */
     public CompletableFuture<Stat> setAccessList(String path, List<Acl> acl, int version) {
         return send(OpCode.SET_ACL, path, Requests.setAcl(toServer(path), acl, version), JuteReader::readStat);
     }
 
-    /** Returns once the connected server knows everything that was committed before. */
+    /** Completes when the connected server has applied everything that was committed before this call. */
     public CompletableFuture<String> sync(String path) {
         return send(OpCode.SYNC, path, Requests.path(toServer(path)), answer -> path);
     }
 
-    /** The ephemeral znodes of this session whose paths begin with a text. */
+    /** Returns the paths of this session's ephemeral znodes that start with a prefix. */
     public CompletableFuture<List<String>> ephemerals(String prefix) {
         return send(
                 OpCode.GET_EPHEMERALS, prefix, Requests.path(toServer(prefix)), answer -> answer.readStrings().stream()
@@ -310,17 +318,17 @@ public final class Client implements AutoCloseable {
                         .toList());
     }
 
-    /** How many znodes stand below a path. */
+    /** Returns the number of descendants of a znode. */
     public CompletableFuture<Integer> descendants(String path) {
         return send(OpCode.GET_ALL_CHILDREN_NUMBER, path, Requests.path(toServer(path)), JuteReader::readInt);
     }
 
-    /** Who this client is to the server. */
+    /** Returns the identities that the server has authenticated for this client ({@code whoAmI}). */
     public CompletableFuture<List<Id>> identities() {
         return send(OpCode.WHO_AM_I, "", new byte[0], Requests::identities);
     }
 
-    /** Sets a watch that stays until it is removed, and answers with its path. The znode need not be there. */
+    /** Adds a persistent watch, which remains until it is removed, and returns its path. The znode need not exist. */
     public CompletableFuture<String> watch(String path, WatchMode mode, Consumer<WatchEvent> watcher) {
         String name = toServer(path);
         Watches.Kind kind = mode == WatchMode.PERSISTENT ? Watches.Kind.PERSISTENT : Watches.Kind.PERSISTENT_RECURSIVE;
@@ -330,8 +338,8 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Tells of a znode, of everything below it, and from then on of every change, each once, whatever becomes of the connection. The stream holds
-     * the path of each znode in memory.
+     * Opens a stream that delivers a subtree and then each of its changes once, across reconnects. The stream holds the
+     * path of every znode in memory.
      */
     public ChangeStream changes(String path, ChangeListener listener) {
         toServer(path);
@@ -351,15 +359,18 @@ public final class Client implements AutoCloseable {
         return streams.open(path, zxid, listener);
     }
 
-    /** Asks the server whether it has a watch of this client; fails with {@link ErrorCode#NO_WATCHER} when it has none. */
+    /**
+     * Checks that the server has a watch of this client on a path. Fails with {@link ErrorCode#NO_WATCHER} otherwise.
+     */
     public CompletableFuture<String> checkWatches(String path, WatchType type) {
         return send(OpCode.CHECK_WATCHES, path, Requests.pathAndNumber(toServer(path), type.code()), answer -> path);
     }
 
     /**
-     * Removes the watches of this client on a path. Their watchers are told; it fails with {@link ErrorCode#NO_WATCHER} when there are none.
+     * Removes this client's watches on a path and notifies their watchers. Fails with {@link ErrorCode#NO_WATCHER} if
+     * there are none.
      *
-     * @param evenAlone whether they are removed as well when no server is connected
+     * @param evenAlone whether to remove them locally if no server is connected
      */
     public CompletableFuture<String> removeWatches(String path, WatchType type, boolean evenAlone) {
         String name = toServer(path);
@@ -370,43 +381,50 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Has one watcher hear no more of a znode; others that watch it go on. Returns at once, and the watcher is not told. The servers forget the watch
-     * when it was for no other, those before Apache ZooKeeper 3.5 with its next event.
+     * Removes one watcher from a znode without notifying it, and returns immediately. If it was the last watcher, the
+     * server's watch is removed too. Apache ZooKeeper before 3.5 keeps that watch until it fires.
      */
     public void unwatch(String path, Consumer<WatchEvent> watcher) {
         toServer(path);
         streamCalls.unwatch(path, WatchType.ANY, watcher);
     }
 
-    /** Reads the data of several znodes, all as they were at one moment. */
+    /** Reads the data of several znodes atomically ({@code multiRead}). */
     public CompletableFuture<DataTogether> getTogether(List<String> paths) {
         byte[] body = MultiRequests.get(paths.stream().map(this::toServer).toList());
         Call<List<DataTogether.Part>> call = call(OpCode.MULTI_READ, "", body, MultiRequests::dataParts);
         return send(call).thenApply(parts -> new DataTogether(call.zxid, List.copyOf(parts)));
     }
 
-    /** Makes several changes in one transaction: all of them or none. A failure names the path of the change that was refused. */
+    /**
+     * Applies several changes atomically, in one transaction. On failure, the exception has the path of the rejected
+     * change.
+     */
     public CompletableFuture<List<Change.Result>> multi(List<Change> changes) {
         List<Change> all = List.copyOf(changes);
         byte[] body = MultiRequests.changes(all, this::toServer);
         return send(OpCode.MULTI, "", body, answer -> MultiRequests.results(answer, all, servers::toClient));
     }
 
-    /** Runs a step on the thread of answers and watchers, after all that have come so far. */
+    /** Runs a task on the callback thread, after all callbacks queued so far. */
     public void later(Runnable step) {
         driver.later(step);
     }
 
-    /** Asks for other members of the ensemble; answers with the new list. A text that is not needed is {@code null}. */
+    /**
+     * Changes the ensemble's membership ({@code reconfig}) and returns the new configuration. Pass {@code null} for
+     * lists that are not used.
+     */
     public CompletableFuture<Data> reconfigure(
             @Nullable String joining, @Nullable String leaving, @Nullable String members, long version) {
         return send(OpCode.RECONFIG, "", Requests.reconfigure(joining, leaving, members, version), Requests::data);
     }
 
     /**
-     * Adds an identity to this client, on this connection and all later ones. The future is done when a server has accepted it; when a server
-     * refuses it, the session is over, and the future fails with {@link ErrorCode#AUTH_FAILED}. When none is reached in time, it fails with
-     * {@link ErrorCode#CONNECTION_LOSS}, and the identity is not added.
+     * Adds credentials for this connection and all later ones ({@code addAuth}). The future completes when a server
+     * accepts them. If a server rejects them, the session ends and the future fails with {@link ErrorCode#AUTH_FAILED}.
+     * If no server is reached in time, it fails with {@link ErrorCode#CONNECTION_LOSS} and the credentials are
+     * discarded.
      */
     public CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
         byte[] own = secret.clone();
@@ -414,7 +432,7 @@ public final class Client implements AutoCloseable {
         return admit(call, () -> session.authenticate(scheme, own, call, now()));
     }
 
-    /** Ends the session, and its ephemeral znodes with it. Waits for a server to say so, five seconds at most. */
+    /** Closes the session, which deletes its ephemeral znodes. Waits up to five seconds for a server to confirm. */
     @Override
     public void close() {
         session.releaseLease();
@@ -474,7 +492,7 @@ public final class Client implements AutoCloseable {
         return call.result;
     }
 
-    /** Brings the questions of streams to the thread of the session. */
+    /** Passes the requests of change streams to the I/O thread. */
     private final class DriverCarrier implements StreamCalls.Carrier {
         @Override
         public void execute(StreamCalls.Step step) {
@@ -497,7 +515,10 @@ public final class Client implements AutoCloseable {
         return toServer(path, false);
     }
 
-    /** A sequential znode may have a name that consists of its number alone: the path ends with a slash then. */
+    /**
+     * Validates a path and prepends the chroot. A sequential path may end with a slash: the name is then only the
+     * sequence number.
+     */
     private String toServer(String path, boolean sequential) {
         String problem = ZnodePath.problem(sequential ? path + "1" : path);
         if (problem != null) {

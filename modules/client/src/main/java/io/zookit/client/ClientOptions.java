@@ -5,15 +5,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * How a client connects.
+ * The connection options of a client.
  *
- * @param servers {@code host:port,host:port/chroot}; the port is 2181 when it is left out
- * @param sessionTimeout after how long without a connection the session ends; the servers have the last word
- * @param readOnly whether a server without a quorum will do, for reads, until there is one with a quorum. A session that such a server begins ends
- *     with that; one that a quorum knows waits for the quorum
- * @param stateListener hears each change of the session's state, on the callback thread
- * @param troubleListener hears, on the callback thread, why no server serves the client: once all were tried, and then not before one has served
- * @param properties how connections are protected, by the names of Apache ZooKeeper's system properties
+ * @param servers the connect string, {@code host:port,host:port/chroot}; the default port is 2181
+ * @param sessionTimeout the requested session timeout; the servers may grant a different one
+ * @param readOnly whether to use a read-only server until one with a quorum is found. A session created by a read-only
+ *     server ends at that point; a session created by a quorum waits for the quorum
+ * @param stateListener receives each change of the session state, on the callback thread
+ * @param troubleListener receives the reasons why the client cannot connect, on the callback thread. Called once per
+ *     outage, after all servers have been tried
+ * @param properties TLS and SASL settings, named like the system properties of Apache ZooKeeper's client
  */
 public record ClientOptions(
         String servers,
@@ -24,7 +25,7 @@ public record ClientOptions(
         Map<String, String> properties) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Without a listener for troubles. */
+    /** Creates options without a listener for connection failures. */
     public ClientOptions(
             String servers,
             Duration sessionTimeout,
@@ -34,37 +35,37 @@ public record ClientOptions(
         this(servers, sessionTimeout, readOnly, stateListener, why -> {}, properties);
     }
 
-    /** The defaults: 30 seconds, no server without a quorum. */
+    /** Returns the default options: a session timeout of 30 seconds, and no read-only servers. */
     public static ClientOptions of(String servers) {
         return new ClientOptions(servers, DEFAULT_TIMEOUT, false, state -> {}, Map.of());
     }
 
-    /** The same for other servers. */
+    /** Returns a copy with another connect string. */
     public ClientOptions withServers(String others) {
         return new ClientOptions(others, sessionTimeout, readOnly, stateListener, troubleListener, properties);
     }
 
-    /** The same with another session timeout. */
+    /** Returns a copy with another session timeout. */
     public ClientOptions withSessionTimeout(Duration timeout) {
         return new ClientOptions(servers, timeout, readOnly, stateListener, troubleListener, properties);
     }
 
-    /** The same with or without servers that have no quorum. */
+    /** Returns a copy that accepts or rejects read-only servers. */
     public ClientOptions withReadOnly(boolean accepted) {
         return new ClientOptions(servers, sessionTimeout, accepted, stateListener, troubleListener, properties);
     }
 
-    /** The same with another listener. */
+    /** Returns a copy with another state listener. */
     public ClientOptions withStateListener(Consumer<SessionState> listener) {
         return new ClientOptions(servers, sessionTimeout, readOnly, listener, troubleListener, properties);
     }
 
-    /** The same with another listener for troubles. */
+    /** Returns a copy with another listener for connection failures. */
     public ClientOptions withTroubleListener(Consumer<String> listener) {
         return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, listener, properties);
     }
 
-    /** The same with connections that are protected as properties say. */
+    /** Returns a copy with other TLS and SASL properties. */
     public ClientOptions withProperties(Map<String, String> given) {
         return new ClientOptions(servers, sessionTimeout, readOnly, stateListener, troubleListener, Map.copyOf(given));
     }

@@ -14,27 +14,27 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session as its client sees it: which requests wait for an answer, what to send after a connect, and when a silent server counts as
- * gone. A plain object: the driver calls it with the time and carries its output. All times are milliseconds of one steady clock.
+ * The client-side state machine of a session. It has no thread, clock or socket: the driver passes in the time and the
+ * received frames, and sends the output. All times are milliseconds of one monotonic clock.
  *
- * <p>Here is what becomes of a connection: the greeting, the proof of who the client is, the time in which it serves, and its end. What callers
- * ask on it is the {@link Exchange}'s.
+ * <p>This class handles the lifecycle of a connection: handshake, SASL authentication, timeouts and disconnection.
+ * {@link Exchange} handles the application's requests.
  */
 final class ClientSession {
-    /** How the session lets callers and watchers know. */
+    /** The session's outlet for callbacks and warnings. */
     interface Callbacks {
         /** Runs a step on the callback thread, after all earlier ones. */
         void later(Runnable step);
 
-        /** Tells the people who run the program. */
+        /** Logs a warning. */
         void warn(String problem);
     }
 
     private enum Link {
         DOWN,
-        /** The server has not yet said what it thinks of the session. */
+        /** Waiting for the connect response. */
         GREETING,
-        /** The client proves who it is. */
+        /** SASL authentication is in progress. */
         PROVING,
         UP
     }
@@ -79,7 +79,7 @@ final class ClientSession {
         this.exchange = new Exchange(watchers, ticket, frames, heartbeats, timers, life, callbacks, wantedTimeout);
     }
 
-    /** Without any patience a client would give up each request before it has a server. */
+    /** Validates the timeout. With zero, every request would time out before the client has connected. */
     private static int timeoutMillis(Duration timeout) {
         if (timeout.compareTo(TIMEOUT_MIN) < 0 || timeout.compareTo(TIMEOUT_MAX) > 0) {
             throw new IllegalArgumentException(
@@ -88,17 +88,20 @@ final class ClientSession {
         return (int) timeout.toMillis();
     }
 
-    /** Sets the listener that hears, on the callback thread, of each connection that ends, and up to which zxid each event has come. */
+    /**
+     * Sets the listener for connection losses. It runs on the callback thread and receives the zxid up to which all
+     * events have arrived.
+     */
     void onLoss(LongConsumer listener) {
         lossListener = listener;
     }
 
-    /** Bytes for the server. The driver sends and clears them. */
+    /** Returns the output buffer, which the driver sends and clears. */
     JuteWriter out() {
         return frames.out();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     SessionState state() {
         return life.state();
     }
@@ -114,12 +117,12 @@ final class ClientSession {
         timers.releaseLease();
     }
 
-    /** Any thread; 0 before the first server has answered. */
+    /** Returns 0 before the session is established. Thread-safe. */
     long sessionId() {
         return ticket.id();
     }
 
-    /** Takes a request. */
+    /** Accepts a request, or fails it if the session has ended. */
     void submit(Call<?> call, long now) {
         if (life.isOver()) {
             life.fail(call, false);
@@ -128,14 +131,14 @@ final class ClientSession {
         }
     }
 
-    /** Has a watcher hear no more of a path, and the server forget the watch when it was for no other. */
+    /** Removes one watcher, and the server's watch if no other watcher needs it. */
     void unwatch(Call.Undoing undoing, long now) {
         if (!life.isOver()) {
             exchange.unwatch(undoing, now);
         }
     }
 
-    /** Remembers credentials for this connection and all later ones. */
+    /** Adds credentials for this connection and all later ones. */
     void authenticate(String scheme, byte[] secret, Call<Boolean> call, long now) {
         if (life.isOver()) {
             life.fail(call, false);
@@ -149,9 +152,9 @@ final class ClientSession {
     }
 
     /**
-     * Ends the session, and its ephemeral znodes with it.
+     * Closes the session, which deletes its ephemeral znodes.
      *
-     * @param patience how long to look for a server that is to hear of it
+     * @param patience how long to try to deliver the close request to a server
      */
     void close(Call<Boolean> call, long patience, long now) {
         releaseLease();
@@ -164,9 +167,9 @@ final class ClientSession {
     }
 
     /**
-     * A connection stands: the session introduces itself.
+     * Sends the connect request on a new connection.
      *
-     * @param login proves to the server who the client is, before anything else; {@code null} when it need not
+     * @param login the authentication exchange that precedes all other requests, or {@code null} for none
      */
     void connected(long now, @Nullable Login login) {
         link = Link.GREETING;
@@ -178,17 +181,17 @@ final class ClientSession {
         connectSentAt = now;
     }
 
-    /** Whether a server serves the session. */
+    /** Returns whether the handshake and authentication are complete. */
     boolean isServed() {
         return link == Link.UP;
     }
 
-    /** A server could not be reached. */
+    /** Records a failed connection attempt. */
     void unreachable(String why) {
         troubles.add(why);
     }
 
-    /** All servers were tried since the last one has served. */
+    /** Reports, once per outage, that all servers have been tried without success. */
     void unserved() {
         if (troubles.areNews() && !life.isOver()) {
             String why = troubles.text(servers);
@@ -196,7 +199,7 @@ final class ClientSession {
         }
     }
 
-    /** The connection is gone. */
+    /** Handles a connection loss. */
     void disconnected(String why, long now) {
         link = Link.DOWN;
         troubles.add(why);
@@ -212,9 +215,9 @@ final class ClientSession {
     }
 
     /**
-     * A whole frame has come.
+     * Handles a complete frame.
      *
-     * @throws WireFormatException when it is none of the protocol: the connection is of no use
+     * @throws WireFormatException if it is malformed; the connection must then be closed
      */
     void received(JuteReader frame, long now) {
         timers.received(now);
@@ -250,15 +253,15 @@ final class ClientSession {
         }
     }
 
-    /** Nothing is read at the moment, because callers and watchers are behind: the server is not silent. */
+    /** Restarts the read timeout while reading is suspended because the callback thread is behind. */
     void deaf(long now) {
         timers.received(now);
     }
 
     /**
-     * What time alone brings about: a heartbeat, or an end.
+     * Sends a ping if one is due, and handles timeouts.
      *
-     * @return why the connection has to go, or {@code null} when it stays
+     * @return the reason to close the connection, or {@code null} to keep it
      */
     @Nullable
     String tick(long now) {
@@ -286,7 +289,7 @@ final class ClientSession {
         return null;
     }
 
-    /** When to call {@link #tick} next. */
+    /** Returns the time at which to call {@link #tick} next. */
     long nextTick() {
         long next = closeEnds == NEVER ? NEVER : closeEnds + 1;
         if (link == Link.DOWN) {
@@ -300,7 +303,7 @@ final class ClientSession {
     private void greeted(JuteReader frame, long now) {
         int granted = ticket.read(frame);
         if (granted == 0) {
-            // The answer to the end of the session may have been lost with the last connection.
+            // The response to the close request may have been lost with the previous connection.
             end(closeEnds == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
             return;
         }
@@ -329,7 +332,7 @@ final class ClientSession {
         end(SessionState.AUTH_FAILED);
     }
 
-    /** The server serves the session: first who the client is, then what it watches, then what has waited. */
+    /** Starts normal operation: sends the credentials, then the watches, then the queued requests. */
     private void serve(long now) {
         link = Link.UP;
         troubles.end();
@@ -349,7 +352,7 @@ final class ClientSession {
         }
     }
 
-    /** Ends without a word to the server. */
+    /** Ends the session locally, without notifying the server. */
     void abandon() {
         end(SessionState.CLOSED);
     }

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the client has told the servers about itself, to be told again on every connection. */
+/** The client's {@code addAuth} credentials, which are sent again on every connection. */
 final class Credentials {
     private static final class Entry {
         private final byte[] body;
@@ -22,13 +22,13 @@ final class Credentials {
     }
 
     private final List<Entry> all = new ArrayList<>();
-    /** Those that the connected server has not yet judged, in order. */
+    /** The entries sent on this connection that have no response yet, in order. */
     private final Deque<Entry> unjudged = new ArrayDeque<>();
 
     /**
-     * Remembers some.
+     * Adds credentials.
      *
-     * @param call is answered when the first server has accepted them
+     * @param call completed when a server first accepts them
      */
     void add(String scheme, byte[] secret, Call<Boolean> call) {
         JuteWriter body = new JuteWriter(64 + secret.length);
@@ -38,21 +38,24 @@ final class Credentials {
         all.add(new Entry(body.toByteArray(), call));
     }
 
-    /** The bodies of all, for a new connection. */
+    /** Returns the request bodies of all entries, to send on a new connection. */
     List<byte[]> tellAll() {
         unjudged.clear();
         unjudged.addAll(all);
         return all.stream().map(entry -> entry.body).toList();
     }
 
-    /** The body of those that were added last. */
+    /** Returns the request body of the newest entry, to send on the current connection. */
     byte[] tellLast() {
         Entry last = all.get(all.size() - 1);
         unjudged.add(last);
         return last.body;
     }
 
-    /** The server has accepted the next ones. Returns the step that tells the caller, if it was not told before. */
+    /**
+     * Handles a successful response. Returns the callback that completes the call, or {@code null} if it is already
+     * complete.
+     */
     @Nullable
     Runnable accepted() {
         Entry judged = unjudged.poll();
@@ -63,7 +66,7 @@ final class Credentials {
         return judged.call.answered(JuteReader.of(new byte[0]));
     }
 
-    /** Those whose callers have waited long enough for a server; they are forgotten. */
+    /** Removes the entries that have timed out waiting for a connection, and returns their calls. */
     List<Call<?>> takeImpatient(long now) {
         List<Call<?>> impatient = new ArrayList<>();
         all.removeIf(entry -> {
@@ -76,7 +79,7 @@ final class Credentials {
         return impatient;
     }
 
-    /** When the next of them are due; {@link Long#MAX_VALUE} when all were accepted. */
+    /** Returns the time of the next timeout, or {@link Long#MAX_VALUE} if all entries were accepted. */
     long nextImpatient() {
         return all.stream()
                 .filter(entry -> !entry.answered)
@@ -85,7 +88,7 @@ final class Credentials {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** The calls that no server will answer any more. */
+    /** Returns the calls that are still incomplete when the session ends. */
     List<Call<Boolean>> takeOpen() {
         List<Call<Boolean>> open = new ArrayList<>();
         for (Entry entry : all) {

@@ -4,9 +4,9 @@ import io.zookit.model.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a znode holds.
+ * The data and stat of a znode.
  *
- * @param bytes its data; {@code null} when it was created without
+ * @param bytes the data, or {@code null} if the znode has none
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Data(byte @Nullable [] bytes, Stat stat) {}

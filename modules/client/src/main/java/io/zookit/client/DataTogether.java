@@ -5,17 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of several znodes as they were at one moment.
+ * The result of a multi-read: the data of several znodes at one point in time.
  *
- * @param zxid the last transaction before that moment
- * @param parts one for each znode that was asked for, in that order
+ * @param zxid the last transaction applied before the read
+ * @param parts one result per requested path, in request order
  */
 public record DataTogether(long zxid, List<Part> parts) {
     /**
-     * What came of one of them.
+     * The result for one znode.
      *
-     * @param error {@link ErrorCode#OK}, or why there is no data
-     * @param data {@code null} with an error
+     * @param error {@link ErrorCode#OK}, or the reason why the read failed
+     * @param data {@code null} if the read failed
      */
     public record Part(ErrorCode error, @Nullable Data data) {}
 }

@@ -9,10 +9,11 @@ import io.zookit.wire.Xid;
 import java.util.List;
 
 /**
- * The requests of a session and the answers to them, with the watches that they set and remove.
+ * Sends the requests of a session, matches their responses, and tracks the watches that they set and remove.
  *
- * <p>Requests that were never sent wait for the next connection, and so do reads whose response was lost. A write whose response was lost
- * fails with {@link ErrorCode#CONNECTION_LOSS}, because only the caller knows whether to retry. So do the outstanding reads before it.
+ * <p>Requests that were never sent wait for the next connection, and so do reads whose response was lost. A write whose
+ * response was lost fails with {@link ErrorCode#CONNECTION_LOSS}, because only the caller can decide whether to retry.
+ * So do the outstanding reads before it.
  */
 final class Exchange {
     private static final int SET_WATCHES_BYTES = 128 * 1024;
@@ -27,11 +28,14 @@ final class Exchange {
     private final ClientSession.Callbacks callbacks;
     private final int patienceMillis;
     private boolean open;
-    /** Whether the servers are known to remove watches. Those before Apache ZooKeeper 3.5 end the connection instead. */
+    /**
+     * False once a server turns out not to support {@code removeWatches}. Apache ZooKeeper before 3.5 closes the
+     * connection on that request.
+     */
     private boolean removesWatches = true;
 
     /**
-     * @param ticket knows what the connected server can do
+     * @param ticket provides the capabilities of the connected server
      * @param patienceMillis how long a request waits for a connection
      */
     Exchange(
@@ -53,7 +57,7 @@ final class Exchange {
         this.patienceMillis = patienceMillis;
     }
 
-    /** Takes a request of a session that is not over. */
+    /** Sends or queues a request. The session must not have ended. */
     void submit(Call<?> call, long now) {
         if (call.unwatching != null && isSettledHere(call, call.unwatching)) {
             return;
@@ -66,7 +70,7 @@ final class Exchange {
         }
     }
 
-    /** Whether a removal of watches needs no server. */
+    /** Completes a watch removal locally if it needs no server, and returns whether it did. */
     private boolean isSettledHere(Call<?> call, Call.Unwatching unwatching) {
         if (!watchers.areAt(unwatching.type(), unwatching.path())) {
             callbacks.later(call.refused(ErrorCode.NO_WATCHER));
@@ -94,16 +98,16 @@ final class Exchange {
         calls.takeUnsent().forEach(call -> send(call, now));
     }
 
-    /** The next step of a login, whose answer is not for a caller. */
+    /** Sends the next SASL request. Its response is not matched to a call. */
     void prove(byte[] body) {
         frames.write(calls.nextXid(), OpCode.SASL, body);
     }
 
     /**
-     * A server serves the session: first what the client watches, then what has waited.
+     * Starts using a connection: restores the watches, then sends the queued requests.
      *
-     * @param settledZxid each event up to there has come
-     * @return how many requests set again what the client watches
+     * @param settledZxid all events up to this zxid have been received
+     * @return the number of {@code setWatches} requests sent
      */
     int begin(long settledZxid, long now) {
         open = true;
@@ -114,7 +118,7 @@ final class Exchange {
         return bodies.size();
     }
 
-    /** A heartbeat was answered. */
+    /** Handles a ping response. */
     void pinged(boolean successful, long now) {
         if (heartbeats.answered(successful, now)) {
             sendWaiting(now);
@@ -122,10 +126,10 @@ final class Exchange {
     }
 
     /**
-     * A request was answered.
+     * Handles the response to a request.
      *
-     * @return whether it was the one that ends the session
-     * @throws WireFormatException when the answer is none of the protocol
+     * @return whether it was the request that closes the session
+     * @throws WireFormatException if the response is malformed
      */
     boolean answered(int xid, long zxid, ErrorCode code, JuteReader body, long now) {
         Call<?> call = calls.take(xid);
@@ -141,14 +145,14 @@ final class Exchange {
         }
         callbacks.later(code == ErrorCode.OK ? read(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
-            // Both requests have come with the same version.
+            // Both requests were introduced in the same ZooKeeper version.
             removesWatches &= call.operation != OpCode.REMOVE_WATCHES && call.operation != OpCode.CREATE_CONTAINER;
             heartbeats.probe(now);
         }
         return call.operation == OpCode.CLOSE_SESSION;
     }
 
-    /** An answer that cannot be read ends the connection, and first the waiting of its caller. */
+    /** Decodes a response. A malformed one fails its call, and the rethrown exception closes the connection. */
     private Runnable read(Call<?> call, JuteReader body) {
         try {
             return call.answered(body);
@@ -159,7 +163,7 @@ final class Exchange {
         }
     }
 
-    /** Has a watcher hear no more of a path, and the server forget the watch when it was for no other. */
+    /** Removes one watcher, and the server's watch if no other watcher needs it. */
     void unwatch(Call.Undoing undoing, long now) {
         calls.undo(undoing);
         if (watchers.remove(undoing)) {
@@ -176,9 +180,9 @@ final class Exchange {
     }
 
     /**
-     * The connection is gone.
+     * Handles a connection loss.
      *
-     * @return whether the answer to the end of the session went with it
+     * @return whether the response to the close request was lost with it
      */
     boolean lost(String why, long now) {
         open = false;
@@ -196,18 +200,18 @@ final class Exchange {
         return closed;
     }
 
-    /** Those whose callers have waited long enough for a connection. */
+    /** Removes and returns the requests that have timed out waiting for a connection. */
     List<Call<?>> takeImpatient(long now) {
         return calls.takeImpatient(now);
     }
 
-    /** When the first of those that wait for a connection gives up; {@link Long#MAX_VALUE} when none waits. */
+    /** Returns when the oldest unsent request times out, or {@link Long#MAX_VALUE} if there is none. */
     long nextImpatient() {
         Long patienceEnds = calls.firstPatienceEnds();
         return patienceEnds == null ? Long.MAX_VALUE : patienceEnds + 1;
     }
 
-    /** The session is over: no request will be answered any more. */
+    /** Fails all pending requests because the session has ended. */
     void end() {
         open = false;
         for (Call<?> call : calls.takeUnanswered()) {

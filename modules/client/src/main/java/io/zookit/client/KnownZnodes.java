@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a stream has told of each znode that is there: enough to find out what has happened to them meanwhile. */
+/** The znodes that a stream has reported as existing, with enough state to detect later changes to them. */
 final class KnownZnodes {
     /**
-     * What was told of a znode.
+     * The last reported state of a znode.
      *
-     * @param czxid when it was created, {@link WatchEvent#NO_ZXID} where that was not told
-     * @param mzxid when its data was set last
+     * @param czxid the zxid of its creation, or {@link WatchEvent#NO_ZXID} if that was not reported
+     * @param mzxid the zxid that last set its data
      */
     record Facts(long czxid, long mzxid) {}
 
     private final Map<String, Facts> byPath = new HashMap<>();
-    /** The names that lead to known znodes, also by paths that are not known themselves. */
+    /** Child names by parent path. Includes unknown znodes that are ancestors of known ones. */
     private final Map<String, Set<String>> children = new HashMap<>();
 
     @Nullable
@@ -28,7 +28,7 @@ final class KnownZnodes {
         return byPath.get(path);
     }
 
-    /** A znode is there, with these facts. */
+    /** Adds or updates a znode. */
     void put(String path, long czxid, long mzxid) {
         if (byPath.put(path, new Facts(czxid, mzxid)) == null) {
             boolean isNew = true;
@@ -48,7 +48,7 @@ final class KnownZnodes {
     }
 
     /**
-     * Forgets a znode and all below it.
+     * Removes a znode and its descendants.
      *
      * @return their paths, children before their parents
      */

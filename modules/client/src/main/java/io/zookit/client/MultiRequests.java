@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of multi and multiRead: parts with a header each (client protocol, record MultiHeader). */
+/** Encodes and decodes multi and multiRead. Each operation is preceded by the protocol's {@code MultiHeader} record. */
 final class MultiRequests {
     private static final int PART_BYTES = 96;
     private static final int NO_ERROR_YET = -1;
@@ -67,9 +67,9 @@ final class MultiRequests {
     }
 
     /**
-     * What has come of each change.
+     * Decodes the result of each change.
      *
-     * @throws ClientException when one of them was refused, and all with it
+     * @throws ClientException if one change was rejected, which aborts all of them
      */
     static List<Change.Result> results(JuteReader answer, List<Change> changes, UnaryOperator<String> toClient) {
         List<Change.Result> results = new ArrayList<>();
@@ -95,7 +95,7 @@ final class MultiRequests {
         return results;
     }
 
-    /** The changes before and after the one that was refused say only that they were not made. */
+    /** Throws for the rejected change only. The codes of the other changes just mean that they were not applied. */
     private static void checkRefusal(ErrorCode code, String path) {
         if (code != ErrorCode.OK && code != ErrorCode.RUNTIME_INCONSISTENCY) {
             throw new ClientException(code, path, false, code + ": " + path);
@@ -116,7 +116,7 @@ final class MultiRequests {
         body.writeInt(NO_ERROR_YET);
     }
 
-    /** What the next part is, or {@code null} after the last. */
+    /** Reads the next header and returns its operation, or {@code null} at the end. */
     private static @Nullable OpCode next(JuteReader answer) {
         int type = answer.readInt();
         boolean done = answer.readBoolean();

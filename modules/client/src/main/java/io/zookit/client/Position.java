@@ -3,37 +3,42 @@ package io.zookit.client;
 import io.zookit.wire.Xid;
 
 /**
- * Up to where in the history of the ensemble a client has come. After a reconnect, what it watches is set again in one request or several, and the
- * server tells with each of them what has changed since a zxid. Until the last one is answered, changes from before may be untold, whatever else the
- * server says: if the connection ends by then, the next server is asked from the same zxid. A watcher may then hear of a change that it knows.
+ * Tracks the client's position in the ensemble's history.
+ *
+ * <p>After a reconnect, watches are restored in one or more {@code setWatches} requests, and for each of them the
+ * server sends the events since a given zxid. Until the last response arrives, earlier events may still be missing,
+ * whatever zxid other responses carry. If the connection is lost before then, the client sends the same zxid to the
+ * next server, so a watcher may receive a duplicate event.
  */
 final class Position {
-    /** The newest transaction that the client knows of. */
+    /** The highest zxid received. */
     private long seen;
-    /** Each event up to this zxid has come: an answer says so, and an event of all before its own transaction. */
+    /**
+     * All events up to this zxid have arrived. A response proves this for its own zxid, an event only for earlier ones.
+     */
     private long settled;
-    /** What will be settled once all watches are set again. */
+    /** The value that {@code settled} takes once all watches are restored. */
     private long reached;
-    /** Requests without an answer that set watches again. */
+    /** The number of outstanding {@code setWatches} requests. */
     private int unsettled;
 
-    /** No server that is behind it will do. */
+    /** Returns the highest zxid received. The client must not use a server that is behind it. */
     long seen() {
         return seen;
     }
 
-    /** Up to where each event has come. */
+    /** Returns the zxid up to which all events have arrived. */
     long settled() {
         return settled;
     }
 
-    /** A server serves the session, and is asked to set watches again. */
+    /** Records how many {@code setWatches} requests were sent on a new connection. */
     void begin(int requests) {
         reached = settled;
         unsettled = requests;
     }
 
-    /** Something has come from the server. */
+    /** Records the header of a response or event. */
     void answered(int xid, long zxid) {
         seen = Math.max(seen, zxid);
         reached = Math.max(reached, xid == Xid.NOTIFICATION ? zxid - 1 : zxid);

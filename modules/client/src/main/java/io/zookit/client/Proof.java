@@ -6,7 +6,7 @@ import io.zookit.wire.JuteWriter;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The requests by which a client proves who it is, one after the other, before all others. */
+/** Encodes the SASL exchange of one connection. Its requests are sent one at a time, before all others. */
 final class Proof {
     private static final int ROOM = 64;
 
@@ -17,21 +17,21 @@ final class Proof {
         this.login = login;
     }
 
-    /** Why there is no login; empty while there may be one. */
+    /** Returns why authentication failed, or an empty string if it has not failed. */
     String refusal() {
         return refusal;
     }
 
-    /** The body of the first request; {@code null} when there is none. */
+    /** Returns the body of the first request, or {@code null} if there is none. */
     byte @Nullable [] first() {
         return body(login::begin);
     }
 
     /**
-     * The body of the next request.
+     * Returns the body of the next request.
      *
-     * @param answer the server's to the one before, with its header
-     * @return {@code null} when there is none: the client goes on, unless there is a {@link #refusal}
+     * @param answer the response to the previous request, including its header
+     * @return {@code null} if the exchange is over; it has succeeded unless there is a {@link #refusal}
      */
     byte @Nullable [] next(JuteReader answer) {
         answer.readInt();

@@ -7,38 +7,39 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What has come from a server, cut into frames. The buffer grows with what has come, not with what was claimed. */
+/**
+ * Splits the bytes from a server into frames. The buffer grows with the bytes received, not with the length that a
+ * frame declares.
+ */
 final class ReceivedFrames {
-    /** Enough for a client that does little; more is taken when much comes at once, and given back after a long answer. */
+    /** Enough for a mostly idle client. The buffer grows under load, and shrinks back after a large response. */
     private static final int BUFFER_BYTES_MIN = 2 * 1024;
 
     private static final int BUFFER_BYTES_MAX = 64 * 1024;
     private static final int LENGTH_BYTES = 4;
 
     private final int frameBytesMax;
-    /** Filled up to its position, but for the time in which frames are taken. */
+    /** In write mode, except while frames are being taken. */
     private ByteBuffer received = ByteBuffer.allocate(BUFFER_BYTES_MIN);
 
     private boolean taking;
 
-    /**
-     * @param frameBytesMax the longest frame that is taken
-     */
+    /** @param frameBytesMax the maximum frame length */
     ReceivedFrames(int frameBytesMax) {
         this.frameBytesMax = frameBytesMax;
     }
 
-    /** There is a new connection. */
+    /** Resets the state for a new connection. */
     void clear() {
         received.clear();
         taking = false;
     }
 
     /**
-     * Reads what there is room for.
+     * Reads as much as fits in the buffer.
      *
-     * @return whether there may be more
-     * @throws EOFException when the server has closed the connection
+     * @return whether more bytes may be available
+     * @throws EOFException if the server has closed the connection
      */
     boolean read(Wire from) throws IOException {
         if (from.read(received) < 0) {
@@ -48,9 +49,10 @@ final class ReceivedFrames {
     }
 
     /**
-     * The next whole frame without its length, to be used before the one after it; {@code null} when more has to be read for it.
+     * Returns the next complete frame without its length prefix, or {@code null} if more bytes are needed. The result
+     * is valid only until the next call.
      *
-     * @throws WireFormatException when it is too long
+     * @throws WireFormatException if the frame is too long
      */
     @Nullable
     ByteBuffer next() {

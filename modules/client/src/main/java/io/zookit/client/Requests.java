@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of requests and answers, as the client protocol has them. */
+/** Encodes request bodies and decodes response bodies of the client protocol. */
 final class Requests {
     private static final int SMALL_BYTES = 128;
 
@@ -36,7 +36,7 @@ final class Requests {
         return body.toByteArray();
     }
 
-    /** Which request creates a znode of a kind. */
+    /** Returns the operation that creates a znode of the given mode. */
     static OpCode creation(CreateMode mode) {
         if (mode.hasTtl()) {
             return OpCode.CREATE_TTL;

@@ -2,9 +2,12 @@ package io.zookit.client;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How many bytes of requests may wait for their answers, so that a caller who never looks at answers finds out before the memory is full. */
+/**
+ * Limits the total size of pending requests, so that a caller that never waits for responses gets an error before
+ * memory runs out. Thread-safe.
+ */
 final class Room {
-    /** What a request takes beside its body. */
+    /** The estimated overhead of a request, in addition to its body. */
     private static final int OTHER_BYTES = 200;
 
     private final long bytesMax;
@@ -14,7 +17,10 @@ final class Room {
         this.bytesMax = bytesMax;
     }
 
-    /** Whether there is room for one more. A request that is longer than all of it goes alone. */
+    /**
+     * Reserves capacity for a request and returns whether that succeeded. A request larger than the limit is admitted
+     * if no other is pending.
+     */
     boolean take(int bodyBytes) {
         int bytes = bodyBytes + OTHER_BYTES;
         long before = taken.getAndAdd(bytes);

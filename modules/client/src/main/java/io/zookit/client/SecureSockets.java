@@ -11,8 +11,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * TLS for questions that need no session, by the same properties as a client's: a four-letter word, or an admin command. The handshake comes with the
- * first bytes that are read or written.
+ * A TLS socket factory for requests that need no session, such as four-letter commands and admin commands. It uses the
+ * same properties as a client. The handshake starts with the first read or write.
  */
 public final class SecureSockets extends SSLSocketFactory {
     private static final String ONLY_OVER = "TLS is agreed on over a connection that stands";
@@ -24,20 +24,20 @@ public final class SecureSockets extends SSLSocketFactory {
     }
 
     /**
-     * Reads {@code zookeeper.ssl.*} and the files that they name.
+     * Reads the {@code zookeeper.ssl.*} properties and the files that they name.
      *
-     * @throws IllegalArgumentException when they cannot be used; the message says what is wrong with which
+     * @throws IllegalArgumentException if one is invalid; the message names it and the problem
      */
     public static SecureSockets of(Map<String, String> properties) {
         return new SecureSockets(TlsConnector.read(properties));
     }
 
-    /** Whether the server's certificate has to be for the host that was asked for. */
+    /** Returns whether hostname verification is enabled. */
     public boolean checksNames() {
         return tls.checksNames();
     }
 
-    /** For people: why there is no answer. */
+    /** Returns a human-readable explanation of a failure. */
     public static String reason(IOException failure) {
         return failure instanceof SSLException
                 ? HandshakeFailure.reasonForClient(failure, TlsConnector.PREFIX)

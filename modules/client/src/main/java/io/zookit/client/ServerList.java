@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The servers of a connect string, in an order that chance has chosen once, so that the clients of an ensemble spread over it.
+ * The servers of a connect string, shuffled once so that clients spread across the ensemble.
  *
- * @param chroot the path under which the client lives; empty for the whole tree
+ * @param chroot the path that the client's paths are relative to; empty if there is none
  */
 record ServerList(List<Server> servers, String chroot) {
     private static final int DEFAULT_PORT = 2181;
     private static final int PORT_MAX = 65535;
 
     /**
-     * One of them. The name is looked up at each attempt to connect: it may have moved.
+     * One server. Its name is resolved again for each pass over the list, because its address may change.
      *
-     * @param host a name or an address, without brackets
+     * @param host a host name or an address, without brackets
      */
     record Server(String host, int port) {
         @Override
@@ -54,13 +54,13 @@ record ServerList(List<Server> servers, String chroot) {
     private static Server server(String text) {
         int colon = text.lastIndexOf(':');
         boolean bracketed = text.startsWith("[");
-        // More than one colon without brackets is an IPv6 address alone.
+        // More than one colon without brackets means an IPv6 address without a port.
         boolean hasPort = colon >= 0 && (bracketed ? !text.endsWith("]") : text.indexOf(':') == colon);
         String host = hasPort ? text.substring(0, colon) : text;
         if (bracketed && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         }
-        // Java takes an empty name for this machine: the client would look for the ensemble there.
+        // Java resolves an empty host name to the local host, which is not what the user meant.
         if (host.isBlank() || host.indexOf('[') >= 0 || host.indexOf(']') >= 0) {
             throw new IllegalArgumentException(text + ": write host:port, or [address]:port for IPv6");
         }
@@ -79,12 +79,12 @@ record ServerList(List<Server> servers, String chroot) {
         throw new IllegalArgumentException(server + ": " + text + " is no port");
     }
 
-    /** A path of the client as the servers name it. */
+    /** Prepends the chroot to a path. */
     String toServer(String path) {
         return path.equals(ZnodePath.ROOT) && !chroot.isEmpty() ? chroot : chroot + path;
     }
 
-    /** A path of the servers as the client names it. */
+    /** Strips the chroot from a path. */
     String toClient(String path) {
         if (path.equals(chroot)) {
             return ZnodePath.ROOT;

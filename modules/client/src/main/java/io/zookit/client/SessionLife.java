@@ -3,23 +3,21 @@ package io.zookit.client;
 import io.zookit.model.ErrorCode;
 import java.util.function.Consumer;
 
-/** The state of a session, and what callers are told once it is over. */
+/** Holds the session state, publishes its changes, and fails requests after the session has ended. */
 final class SessionLife {
     private final ClientSession.Callbacks callbacks;
     private final Consumer<SessionState> listener;
     private volatile SessionState state = SessionState.CONNECTING;
-    /** Why a server has not accepted who the client is. */
+    /** The reason why authentication failed. */
     private String refusal = "";
 
-    /**
-     * @param listener hears of each state after the first, on the callback thread
-     */
+    /** @param listener receives each state after the initial one, on the callback thread */
     SessionLife(ClientSession.Callbacks callbacks, Consumer<SessionState> listener) {
         this.callbacks = callbacks;
         this.listener = listener;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     SessionState state() {
         return state;
     }
@@ -35,15 +33,15 @@ final class SessionLife {
         }
     }
 
-    /** Notes why a server refuses the client, before the session ends for that. */
+    /** Records why authentication failed, before the session ends for that reason. */
     void refused(String why) {
         refusal = why;
     }
 
     /**
-     * Tells a caller that no answer will come any more.
+     * Fails a request because the session has ended.
      *
-     * @param mayHaveHappened whether a server may have done what was asked
+     * @param mayHaveHappened whether a server may have executed the request
      */
     void fail(Call<?> call, boolean mayHaveHappened) {
         boolean isRefused = state == SessionState.AUTH_FAILED;

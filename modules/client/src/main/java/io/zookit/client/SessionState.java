@@ -1,24 +1,25 @@
 package io.zookit.client;
 
-/** What a client's session is at the moment. */
+/** The state of a client's session. */
 public enum SessionState {
-    /** No server is connected. The client looks for one. */
+    /** The client has no connection and is trying to establish one. */
     CONNECTING,
-    /** A server serves the session. */
+    /** The client is connected to a server that accepts reads and writes. */
     CONNECTED,
-    /** A server that has no quorum serves the session: it answers reads. */
+    /** The client is connected to a server without a quorum, which accepts only reads. */
     CONNECTED_READ_ONLY,
     /**
-     * The servers have ended the session, and its ephemeral znodes with it; or no server was reached for so long that they have, unless all of them
-     * were down. The client is of no more use.
+     * The session has expired and its ephemeral znodes are deleted. The client also enters this state after it has been
+     * disconnected for so long that the session must have expired, unless all servers were down. The client cannot be
+     * used any more.
      */
     EXPIRED,
-    /** A server has refused the credentials. The client is of no more use. */
+    /** Authentication has failed. The client cannot be used any more. */
     AUTH_FAILED,
     /** The client was closed. */
     CLOSED;
 
-    /** Whether the client will never answer again. */
+    /** Returns whether this state is terminal, so that all further requests fail. */
     public boolean isFinal() {
         return this == EXPIRED || this == AUTH_FAILED || this == CLOSED;
     }

@@ -21,17 +21,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries a {@link ClientSession} over a socket: one thread that connects, sends, receives and keeps the time. */
+/** The I/O thread of a {@link ClientSession}: connects, sends, receives and runs the timers. */
 final class SocketDriver implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SocketDriver.class);
 
-    /** The pause after every server was tried: not the same for all clients, who have lost their servers together. */
+    /**
+     * The backoff after all servers were tried. It is randomized, because clients tend to lose their servers at the
+     * same time.
+     */
     private static final int ROUND_PAUSE_MILLIS_MIN = 200;
 
     private static final int ROUND_PAUSE_MILLIS_MAX = 800;
-    /** The least time until the next server is tried. */
+    /** The minimum connect timeout per address. */
     private static final int CONNECT_PATIENCE_MILLIS_MIN = 1_000;
-    /** A server that has served for so long may be asked again at once. */
+    /** After a connection that lasted this long, the client reconnects without a backoff. */
     private static final int SERVED_WELL_MILLIS = 1_000;
 
     private final ClientSession session;
@@ -50,15 +53,15 @@ final class SocketDriver implements Runnable {
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
     private @Nullable Place place;
-    /** There once the channel is connected. */
+    /** Set once the channel is connected. */
     private @Nullable Wire wire;
-    /** Whether the session has begun on this wire. */
+    /** Whether the session handshake has started on this connection. */
     private boolean begun;
-    /** Whether something may have come that was not read, because callers and watchers were behind. */
+    /** Whether reading stopped, possibly with input left, because the callback thread was behind. */
     private boolean paused;
 
     private ByteBuffer sending = ByteBuffer.allocate(0);
-    /** How many places were tried since a server has served. */
+    /** The number of failed attempts since the last successful connection. */
     private int triedInVain;
 
     private long connectAt;
@@ -66,9 +69,9 @@ final class SocketDriver implements Runnable {
     private long servedSince;
 
     /**
-     * @param security how connections are protected
-     * @param timeout of the session, in milliseconds: what all servers together may take to connect
-     * @param answerBytesMax the longest answer that is taken
+     * @param security the TLS and SASL configuration
+     * @param timeout the session timeout in milliseconds; divided among the addresses to give the connect timeout
+     * @param answerBytesMax the maximum response size
      */
     SocketDriver(
             ClientSession session,
@@ -91,11 +94,11 @@ final class SocketDriver implements Runnable {
         callbacks.onCaughtUp(() -> execute(() -> {}));
     }
 
-    /** Hands work to the I/O thread. */
+    /** Runs a task on the I/O thread. */
     void execute(Runnable task) {
         tasks.add(task);
         if (over) {
-            // That thread is gone, and the session with it: all that is left is to say so.
+            // The I/O thread and the session have ended. Run the task here, so that its request fails.
             runTasks();
             callbacks.handOver(0);
         } else if (!awake.getAndSet(true)) {
@@ -117,7 +120,7 @@ final class SocketDriver implements Runnable {
         } catch (IOException failure) {
             LOG.error("The client cannot wait for its sockets any more.", failure);
         } finally {
-            // Whatever has ended this thread: who waits is told.
+            // Fail all pending requests, whatever has ended this thread.
             session.abandon();
             writableSearch.stop();
             close("the session is over");
@@ -219,10 +222,10 @@ final class SocketDriver implements Runnable {
         begin(made, at);
     }
 
-    /** Lets the session begin as soon as both sides agree on how the bytes travel. */
+    /** Starts the session handshake once the TLS handshake, if any, is complete. */
     private void begin(Wire made, Place at) throws IOException {
         if (made.agree()) {
-            // This may ask a Kerberos server, and take its time.
+            // This may block while it contacts a Kerberos server.
             Login login = security.login(at.address(), at.server().host());
             begun = true;
             received.clear();
@@ -253,13 +256,13 @@ final class SocketDriver implements Runnable {
         }
     }
 
-    /** Whatever the system says of a connection, it says in the message; other failures have their kind. */
+    /** Describes a failure. The message is enough for an I/O error; other exceptions also need their class name. */
     private static String text(Exception failure) {
         String message = failure.getMessage();
         return message == null || !(failure instanceof IOException) ? failure.toString() : message;
     }
 
-    /** Reads until nothing is left: what a wire has decrypted the selector does not know. */
+    /** Reads until no input is left, because the selector does not report bytes that are already decrypted. */
     private void receive(Wire from) throws IOException {
         boolean before = session.isServed();
         boolean full = true;
@@ -361,7 +364,7 @@ final class SocketDriver implements Runnable {
         }
     }
 
-    /** The next server at once, and a pause when all have had their turn. */
+    /** Schedules the next attempt: immediately, or after a backoff if all servers have been tried. */
     private void pause() {
         connectAt = now();
         if (addresses.isRoundOver()) {

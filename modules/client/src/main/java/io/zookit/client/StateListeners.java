@@ -7,20 +7,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that hear of the session's state, in the order in which they were added. One that fails keeps none of the others from hearing: threads may wait
- * for what they are told.
+ * Notifies the session state listeners in the order in which they were added. An exception from one does not skip the
+ * others, because threads may be waiting for their notification.
  */
 final class StateListeners implements Consumer<SessionState> {
     private static final Logger LOG = LoggerFactory.getLogger(StateListeners.class);
 
     private final List<Consumer<SessionState>> listeners = new CopyOnWriteArrayList<>();
 
-    /** Any thread. */
+    /** Thread-safe. */
     void add(Consumer<SessionState> listener) {
         listeners.add(listener);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void remove(Consumer<SessionState> listener) {
         listeners.remove(listener);
     }

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client without threads, sockets and clock, for simulations: the program carries its bytes and says what time it is. Listeners
- * run within the calls. Times are milliseconds of one steady clock.
+ * A client session without threads, sockets or a clock, for simulations. The caller transports the bytes and supplies
+ * the time, in milliseconds of one monotonic clock. Listeners run inside the calls. Not thread-safe.
  */
 public final class SteppedClient {
     private static final int LENGTH_BYTES = 4;
@@ -27,8 +27,8 @@ public final class SteppedClient {
     private byte[] unfinished = new byte[0];
 
     /**
-     * @param options the servers are not looked at, but the path after them is
-     * @param warnings takes what a client writes to its log
+     * @param options only the chroot of its connect string is used, not the servers
+     * @param warnings receives the warnings that a normal client logs
      */
     public SteppedClient(ClientOptions options, Consumer<String> warnings) {
         servers = ServerList.parse(options.servers(), new Random(0));
@@ -116,7 +116,7 @@ public final class SteppedClient {
         return stream;
     }
 
-    /** A connection stands. */
+    /** Starts the session handshake on a new connection. */
     public void connected(long nowMillis) {
         now = nowMillis;
         unfinished = new byte[0];
@@ -124,7 +124,7 @@ public final class SteppedClient {
         deliver();
     }
 
-    /** The connection is gone. */
+    /** Handles a connection loss. */
     public void disconnected(String why, long nowMillis) {
         now = nowMillis;
         session.disconnected(why, now);
@@ -132,9 +132,9 @@ public final class SteppedClient {
     }
 
     /**
-     * Bytes have come, in any pieces.
+     * Handles received bytes, which need not be whole frames.
      *
-     * @throws WireFormatException when they are none of the protocol: the connection is of no use
+     * @throws WireFormatException if they are malformed; the connection must then be closed
      */
     public void received(byte[] bytes, long nowMillis) {
         now = nowMillis;
@@ -153,9 +153,9 @@ public final class SteppedClient {
     }
 
     /**
-     * Time has passed.
+     * Advances the time, which may send a ping or trigger a timeout.
      *
-     * @return why the connection has to go, or {@code null} when it stays
+     * @return the reason to close the connection, or {@code null} to keep it
      */
     public @Nullable String tick(long nowMillis) {
         now = nowMillis;
@@ -164,19 +164,19 @@ public final class SteppedClient {
         return gone;
     }
 
-    /** When to call {@link #tick} next. */
+    /** Returns the time at which to call {@link #tick} next. */
     public long nextTick() {
         return session.nextTick();
     }
 
-    /** Bytes for the server, as often as something was called. */
+    /** Removes and returns the bytes to send to the server. Any other call may produce output. */
     public byte[] takeOutput() {
         byte[] bytes = session.out().toByteArray();
         session.out().clear();
         return bytes;
     }
 
-    /** What the session is at the moment. */
+    /** Returns the current session state. */
     public SessionState state() {
         return session.state();
     }

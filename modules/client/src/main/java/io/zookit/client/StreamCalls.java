@@ -12,27 +12,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** The questions of a stream as requests of a session, and the end of single watchers. */
+/** Submits the requests of change streams to a session. Also removes individual watchers. */
 final class StreamCalls implements StreamRequests {
-    /** How requests reach the session. */
+    /** Gives access to the session's threads. */
     interface Carrier {
-        /** Has the thread of the session do something with it, and with the time. */
+        /** Runs a task on the I/O thread, passing it the session and the current time. */
         void execute(Step step);
 
-        /** Runs a step on the thread of answers and watchers. */
+        /** Runs a task on the callback thread. */
         void later(Runnable step);
     }
 
-    /** Something to do with a session. */
+    /** A task that uses the session. */
     interface Step {
         void run(ClientSession session, long now);
     }
 
-    /** No operation of ZooKeeper asks for changes: on the wire this one has the number of {@link ChangesRequest}. */
+    /**
+     * A placeholder, because ZooKeeper has no such operation. The code on the wire is that of {@link ChangesRequest}.
+     */
     private static final OpCode CHANGES = OpCode.NOTIFICATION;
 
     private static final int CHANGE_BYTES_MIN = 16;
-    /** A stream bounds by itself what it asks for. */
+    /** Effectively unlimited: a stream limits its own pending requests. */
     private static final long ANY_BYTES = Long.MAX_VALUE / 2;
 
     private final ServerList servers;
@@ -66,7 +68,7 @@ final class StreamCalls implements StreamRequests {
         unwatch(path, WatchType.PERSISTENT_RECURSIVE, watcher);
     }
 
-    /** Removes a watcher, and the watch with the last one. */
+    /** Removes one watcher, and the server's watch if no other watcher needs it. */
     void unwatch(String path, WatchType type, Consumer<WatchEvent> watcher) {
         String name = servers.toServer(path);
         Call<String> removal =

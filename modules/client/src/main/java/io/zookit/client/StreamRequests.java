@@ -6,23 +6,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a stream of changes asks a server for. Each question is for the connection of the moment, and fails with it. */
+/** The requests that a change stream sends. Each is tied to the current connection and fails if that is lost. */
 interface StreamRequests {
     /**
-     * What a server says of the changes after a zxid.
+     * One batch of replayed changes.
      *
-     * @param knownAfter it knows each change after this one
-     * @param upTo it tells of the changes up to here
-     * @param newest the last transaction it has applied
+     * @param knownAfter the server has all changes after this zxid
+     * @param upTo the batch covers the changes up to this zxid
+     * @param newest the last zxid that the server has applied
      */
     record Part(long knownAfter, long upTo, long newest, List<WatchEvent> changes) {}
 
     /**
-     * A znode with the names of its children.
+     * The result of listing a znode's children.
      *
-     * @param children {@code null} when there is no such znode, or this client may not read it
-     * @param refusal says which of both; OK otherwise
-     * @param newest the last transaction that the server had applied
+     * @param children {@code null} if the znode does not exist or this client may not read it
+     * @param refusal {@code NO_NODE} or {@code NO_AUTH} in those cases, otherwise {@code OK}
+     * @param newest the last zxid that the server had applied
      */
     record Listing(@Nullable Children children, ErrorCode refusal, long newest) {}
 
@@ -32,18 +32,20 @@ interface StreamRequests {
     /** Waits until the server has caught up with its leader, and returns the last zxid that it has applied. */
     CompletableFuture<Long> sync(String path);
 
-    /** Removes a watcher of such a watch, and the watch with the last one. */
+    /** Removes one recursive watcher, and the server's watch if no other watcher needs it. */
     void unwatch(String path, Consumer<WatchEvent> watcher);
 
-    /** Reads a znode. */
+    /** Reads the children and stat of a znode. */
     CompletableFuture<Listing> list(String path);
 
-    /** Fails with UNIMPLEMENTED where the server has not said that it answers this. */
+    /** Requests the changes after a zxid. Fails with {@code UNIMPLEMENTED} unless the server has announced support. */
     CompletableFuture<Part> changes(String path, long since);
 
-    /** Whether this is {@code /zookeeper/config}, which each server writes for itself, with no transaction. */
+    /**
+     * Returns whether the path is {@code /zookeeper/config}, which each server writes locally, without a transaction.
+     */
     boolean isConfig(String path);
 
-    /** Runs a step on the thread of answers and watchers. */
+    /** Runs a task on the callback thread. */
     void later(Runnable step);
 }

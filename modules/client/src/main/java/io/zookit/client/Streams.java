@@ -4,7 +4,7 @@ import io.zookit.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The streams of changes of a client. Runs on the thread of answers and watchers, but for {@link #open}. */
+/** The change streams of a client. Used only by the callback thread, except for {@link #open}. */
 final class Streams {
     private final StreamRequests requests;
     private final List<ChangeStream> streams = new ArrayList<>();
@@ -14,7 +14,7 @@ final class Streams {
         this.requests = requests;
     }
 
-    /** Begins one. Any thread. */
+    /** Opens a stream. Thread-safe. */
     ChangeStream open(String path, long since, ChangeListener listener) {
         ChangeStream stream = new ChangeStream(path, since, listener, requests);
         requests.later(() -> {
@@ -43,9 +43,9 @@ final class Streams {
     }
 
     /**
-     * The connection is gone.
+     * Called when the connection is lost.
      *
-     * @param settled each event up to this zxid has come
+     * @param settled all events up to this zxid have been received
      */
     void lost(long settled) {
         List.copyOf(streams).forEach(stream -> stream.lost(settled));

@@ -4,7 +4,7 @@ import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** What servers know a session by: its number and its password. */
+/** The session id and password. Writes the connect request and reads the connect response. */
 final class Ticket {
     private static final int PASSWORD_BYTES = 16;
 
@@ -12,13 +12,16 @@ final class Ticket {
     private volatile long id;
 
     private byte[] password = new byte[PASSWORD_BYTES];
-    /** False while only servers without a quorum have served this session: it is theirs alone, and another server would refuse it. */
+    /**
+     * False while the session has only been connected to read-only servers. Such a session is local to its server, and
+     * any other server would reject it.
+     */
     private boolean knownToAll;
 
     private boolean readOnly;
     private boolean tellsChanges;
 
-    /** 0 before the first server has answered. */
+    /** Returns 0 before the session is established. */
     long id() {
         return id;
     }
@@ -32,12 +35,12 @@ final class Ticket {
         return readOnly;
     }
 
-    /** Whether the connected server answers {@link ChangesRequest}. */
+    /** Returns whether the connected server supports {@link ChangesRequest}. */
     boolean tellsChanges() {
         return tellsChanges;
     }
 
-    /** Asks a server to begin the session, or to go on with it. */
+    /** Writes a connect request that creates or resumes the session. */
     void write(JuteWriter out, long lastZxid, int timeout, boolean readOnlyAccepted) {
         int frame = out.beginFrame();
         out.writeInt(ChangesRequest.ABILITY);
@@ -50,9 +53,9 @@ final class Ticket {
     }
 
     /**
-     * Takes the server's answer.
+     * Reads the connect response.
      *
-     * @return the timeout it grants; 0 when the session has ended
+     * @return the granted session timeout, or 0 if the session has expired
      */
     int read(JuteReader answer) {
         tellsChanges = (answer.readInt() & ChangesRequest.ABILITY) != 0;

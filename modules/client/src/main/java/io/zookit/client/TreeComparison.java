@@ -14,23 +14,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what has become of the znodes that a stream has told of, by reading them: for changes that the server cannot tell. An event for a
- * znode that is still to be read says nothing new, because the server sends it before any answer that shows the change.
+ * Detects the changes that a server cannot replay, by reading the subtree and comparing it with what the stream has
+ * reported. An event for a znode that is still to be read is redundant, because the server sends it before any response
+ * that reflects the change.
  *
- * <p>A plain object: {@link #next} says what to read, and {@link #take} takes the answers.
+ * <p>This class does no I/O: {@link #next} returns the znode to read, and {@link #take} receives the result.
  */
 final class TreeComparison {
-    /** So many questions are on their way at a time. */
+    /** The maximum number of requests in flight. */
     private static final int ASKED_MAX = 32;
-    /** After so many connections that have ended at the same znode, it is that znode which ends them. */
+    /** A znode that was being read at this many consecutive connection losses is assumed to cause them. */
     private static final int LOSSES_MAX = 10;
 
     private final Consumer<WatchEvent> teller;
     private final KnownZnodes known = new KnownZnodes();
-    /** Whether every znode that the stream can have told of is known. */
+    /** Whether {@code known} contains every znode that the stream may have reported. */
     private boolean complete;
 
-    /** What is still to be read, and whether with all below it. */
+    /** The paths still to be read, each mapped to whether its descendants must be read too. */
     private final Map<String, Boolean> unread = new HashMap<>();
 
     private final Deque<String> unasked = new ArrayDeque<>();
@@ -41,7 +42,7 @@ final class TreeComparison {
     private int losses;
 
     /**
-     * @param complete whether the stream tells of everything that is there, so that nothing is known before
+     * @param complete whether the stream starts by reporting the whole subtree, so that the listener has no prior state
      */
     TreeComparison(boolean complete, Consumer<WatchEvent> teller) {
         this.complete = complete;
@@ -49,9 +50,9 @@ final class TreeComparison {
     }
 
     /**
-     * Begins to compare a znode and all below it.
+     * Starts to compare a subtree.
      *
-     * @param upTo changes up to this zxid were told
+     * @param upTo all changes up to this zxid have been delivered
      */
     void begin(String path, long upTo) {
         root = path;
@@ -59,7 +60,7 @@ final class TreeComparison {
         read(path, true);
     }
 
-    /** One znode may have changed. */
+    /** Schedules a read of one znode that may have changed. */
     void look(String path) {
         read(path, false);
     }
@@ -67,7 +68,7 @@ final class TreeComparison {
     private void read(String path, boolean deep) {
         Boolean before = unread.put(path, deep);
         if (before == null) {
-            // Depth first, so that not the whole tree waits at once; single znodes in the order of their events.
+            // Subtrees go depth first to keep the queue short. Single znodes keep the order of their events.
             if (deep) {
                 unasked.addFirst(path);
             } else {
@@ -78,7 +79,7 @@ final class TreeComparison {
         }
     }
 
-    /** The next znode to ask the server for, {@code null} when enough are on their way. */
+    /** Returns the next path to read, or {@code null} if there is none or too many requests are in flight. */
     @Nullable
     String next() {
         if (asked.size() >= ASKED_MAX || unasked.isEmpty()) {
@@ -94,13 +95,13 @@ final class TreeComparison {
         return unread.isEmpty();
     }
 
-    /** All that can be known of the znodes is known now. */
+    /** Records that a full comparison has finished, so that all readable znodes are now known. */
     void completed() {
         complete = true;
         losses = 0;
     }
 
-    /** Whether a znode will be read, so that an event for it says nothing new. */
+    /** Returns whether a znode is still to be read, which makes an event for it redundant. */
     boolean covers(String path) {
         if (unread.isEmpty()) {
             return false;
@@ -118,17 +119,17 @@ final class TreeComparison {
         return false;
     }
 
-    /** The stream tells of a change without this. */
+    /** Records a change that the stream delivers from an event or a replay. */
     void told(WatchEvent change) {
         String path = change.path();
         if (!complete && unread.isEmpty()) {
-            // Never compared: that costs memory for each znode, and may never be needed.
+            // No comparison has run yet. Tracking costs memory per znode and may never be needed.
             return;
         }
         switch (change.type()) {
             case CREATED -> known.put(path, change.zxid(), change.zxid());
             case DELETED -> {
-                // An event of one below it may have said nothing new, as that was still to be read.
+                // The deletion of a descendant may have been ignored because it was still to be read.
                 for (String removed : known.remove(path)) {
                     if (!removed.equals(path)) {
                         tell(WatchEvent.Type.DELETED, removed, WatchEvent.NO_ZXID);
@@ -140,12 +141,12 @@ final class TreeComparison {
                 known.put(path, facts == null ? WatchEvent.NO_ZXID : facts.czxid(), change.zxid());
             }
             default -> {
-                // Of the znode itself it says nothing.
+                // Other events do not change the znode itself.
             }
         }
     }
 
-    /** The answers to come are lost. Whether it is of use to ask again. */
+    /** Discards the pending reads after a connection loss, and returns whether a retry is worthwhile. */
     boolean lost() {
         if (!asked.isEmpty()) {
             String at = asked.getFirst();
@@ -158,7 +159,7 @@ final class TreeComparison {
         return losses < LOSSES_MAX;
     }
 
-    /** The server has answered for a znode. */
+    /** Handles the response for one znode. */
     void take(String path, StreamRequests.Listing listing) {
         asked.remove(path);
         boolean deep = Boolean.TRUE.equals(unread.remove(path));
@@ -175,7 +176,7 @@ final class TreeComparison {
                 tell(WatchEvent.Type.CHILDREN_CHANGED, ZnodePath.parent(path), WatchEvent.NO_ZXID);
             }
         } else if (deep) {
-            // What the client has heard of below it, it may well read.
+            // The znode is unreadable, but its known descendants may still be readable.
             known.children(path).forEach(child -> read(child, true));
         }
     }
@@ -197,7 +198,7 @@ final class TreeComparison {
         known.remove(path).forEach(each -> tell(WatchEvent.Type.DELETED, each, WatchEvent.NO_ZXID));
     }
 
-    /** Whether the znode is another one than was known. */
+    /** Reports the differences of one znode, and returns whether it is new or has replaced the known one. */
     private boolean compare(String path, Stat stat) {
         KnownZnodes.Facts before = known.find(path);
         boolean other = before != null && before.czxid() != WatchEvent.NO_ZXID && before.czxid() != stat.czxid();
@@ -218,7 +219,10 @@ final class TreeComparison {
         return isNew;
     }
 
-    /** What was below the former znode has gone with it. Those below the new one may have been read before it. */
+    /**
+     * Reports the deletion of a replaced znode and its old descendants. Descendants of the new znode may already have
+     * been read, and are kept.
+     */
     private void replaced(String path, long czxid) {
         removeOlder(path, czxid);
         tell(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);

@@ -3,7 +3,10 @@ package io.zookit.client;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Why no server serves the client: the newest reasons, each once, because the last one alone may be that of a name's other address. */
+/**
+ * The most recent distinct connection failures. Several are kept because the last one may concern only another address
+ * of the same host.
+ */
 final class Troubles {
     private static final int REASONS_MAX = 4;
 
@@ -11,9 +14,9 @@ final class Troubles {
     private boolean told;
 
     /**
-     * A server was tried in vain, or has left.
+     * Records a failed attempt or a lost connection.
      *
-     * @param why with the server's name
+     * @param why the reason, including the server's name
      */
     void add(String why) {
         newest.remove(why);
@@ -23,20 +26,20 @@ final class Troubles {
         }
     }
 
-    /** A server serves. */
+    /** Clears the failures after a successful connection. */
     void end() {
         newest.clear();
         told = false;
     }
 
-    /** Whether this is the first question since a server has served. */
+    /** Returns true only for the first call since the last successful connection. */
     boolean areNews() {
         boolean first = !told;
         told = true;
         return first;
     }
 
-    /** For people. */
+    /** Returns a human-readable summary. */
     String text(ServerList servers) {
         String text = "No server of " + servers.servers() + " answers.";
         return newest.isEmpty() ? text : text + " Last tried " + String.join("; before that ", newest);

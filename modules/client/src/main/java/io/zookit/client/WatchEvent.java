@@ -1,17 +1,17 @@
 package io.zookit.client;
 
 /**
- * What a watcher is told: a znode has changed, or the watch was removed by this client.
+ * A notification to a watcher: a znode has changed, or this client has removed the watch.
  *
- * @param type what happened
- * @param path the znode, as the client names it
- * @param zxid the transaction that did it; {@link #NO_ZXID} when the server does not say
+ * @param type the kind of event
+ * @param path the path of the znode, without the chroot
+ * @param zxid the transaction that caused the event, or {@link #NO_ZXID} if the server does not send it
  */
 public record WatchEvent(Type type, String path, long zxid) {
-    /** In the place of a transaction that is not known. */
+    /** The zxid of an event whose transaction is unknown. */
     public static final long NO_ZXID = -1;
 
-    /** What can happen to a znode, and to a watch. */
+    /** The kinds of events for znodes and watches. */
     public enum Type {
         CREATED(1),
         DELETED(2),

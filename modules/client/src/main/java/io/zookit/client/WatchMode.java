@@ -1,10 +1,10 @@
 package io.zookit.client;
 
-/** How long a watch of its own lasts, and what it covers. */
+/** The scope of a persistent watch. */
 public enum WatchMode {
-    /** Stays, and tells of the znode and its list of children. */
+    /** Reports changes to the znode and to its list of children. */
     PERSISTENT(0),
-    /** Stays, and tells of the znode and everything below it. */
+    /** Reports changes to the znode and all its descendants. */
     PERSISTENT_RECURSIVE(1);
 
     private final int code;

@@ -8,7 +8,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The requests that set watches again, each no longer than a bound unless a single path is. */
+/**
+ * Builds the {@code setWatches} requests that restore watches. Each stays within a size limit, unless a single path
+ * exceeds it.
+ */
 final class WatchParts {
     private static final int LENGTH_BYTES = 4;
 
@@ -20,8 +23,9 @@ final class WatchParts {
     private int bytes;
 
     /**
-     * @param lastZxid what the client has seen: the server tells of each change after it
-     * @param persistent whether the server is asked for watches that stay, too; older ones do not know them
+     * @param lastZxid the server sends events for the changes after this zxid
+     * @param persistent whether to include persistent watches, using {@code setWatches2}, which older servers do not
+     *     support
      */
     WatchParts(int bytesMax, long lastZxid, boolean persistent) {
         this.bytesMax = bytesMax;

@@ -1,16 +1,18 @@
 package io.zookit.client;
 
-/** The kinds of watches, as far as they are removed one by one. */
+/** The kinds of watches that can be checked or removed separately. */
 public enum WatchType {
-    /** Of {@link Client#children}. */
+    /** Watches set by {@link Client#children}. */
     CHILDREN(1),
-    /** Of {@link Client#get} and {@link Client#stat}. */
+    /** Watches set by {@link Client#get} and {@link Client#stat}. */
     DATA(2),
-    /** All of them. */
+    /** Watches of all kinds. */
     ANY(3),
-    /** Of {@link Client#watch}, for a znode and its list of children. Servers before Apache ZooKeeper 3.9 know only {@link #ANY} for them. */
+    /**
+     * Non-recursive watches set by {@link Client#watch}. Apache ZooKeeper before 3.9 requires {@link #ANY} for them.
+     */
     PERSISTENT(4),
-    /** Of {@link Client#watch}, for a znode and everything below it. Servers before Apache ZooKeeper 3.9 know only {@link #ANY} for them. */
+    /** Recursive watches set by {@link Client#watch}. Apache ZooKeeper before 3.9 requires {@link #ANY} for them. */
     PERSISTENT_RECURSIVE(5);
 
     private final int code;

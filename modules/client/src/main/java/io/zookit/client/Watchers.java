@@ -6,7 +6,10 @@ import io.zookit.wire.JuteReader;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What answers mean for the watchers of a session, and how events reach them. Touched by the I/O thread alone. */
+/**
+ * Registers and removes watchers as responses arrive, and dispatches events to them. Not thread-safe; used only by the
+ * I/O thread.
+ */
 final class Watchers {
     private final Watches watches = new Watches();
     private final ServerList servers;
@@ -17,7 +20,7 @@ final class Watchers {
         this.callbacks = callbacks;
     }
 
-    /** The requests that set all watches again, in parts that every server takes. */
+    /** Returns the requests that restore all watches, split to fit any server's size limit. */
     WatchParts parts(int bytesMax, long lastZxid) {
         return watches.parts(bytesMax, lastZxid);
     }
@@ -26,13 +29,13 @@ final class Watchers {
         return watches.contains(type, path);
     }
 
-    /** A watch stands when the server has said so; that a znode is absent is an answer, too. */
+    /** Returns whether a response confirms a watch. For {@code exists}, {@code NO_NODE} does too. */
     static boolean isSet(Call<?> call, ErrorCode code) {
         return call.watching != null
                 && (code == ErrorCode.OK || (code == ErrorCode.NO_NODE && call.operation == OpCode.EXISTS));
     }
 
-    /** A request was answered. */
+    /** Registers or removes watchers after a response. */
     void answered(Call<?> call, ErrorCode code) {
         Call.Watching watching = call.watching;
         if (watching != null && isSet(call, code)) {
@@ -44,22 +47,22 @@ final class Watchers {
         }
     }
 
-    /** Forgets all watchers of a path, and tells them so. */
+    /** Removes and notifies all matching watchers of a path. */
     void remove(Call.Unwatching unwatching) {
         watches.remove(unwatching.type(), unwatching.path())
                 .forEach((type, watchers) -> tell(watchers, type, unwatching.path(), WatchEvent.NO_ZXID));
     }
 
     /**
-     * Forgets one watcher.
+     * Removes one watcher.
      *
-     * @return whether it was there
+     * @return whether it was registered
      */
     boolean remove(Call.Undoing undoing) {
         return watches.remove(undoing.type(), undoing.path(), undoing.watcher());
     }
 
-    /** An event has come. */
+    /** Decodes and dispatches a watch event. */
     void event(long zxid, JuteReader body) {
         WatchEvent.Type type = WatchEvent.Type.ofCode(body.readInt());
         body.readInt();

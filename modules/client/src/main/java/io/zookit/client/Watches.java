@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The watchers of a client, by the server's names of the znodes. A watcher stands here once the server has answered the request that
- * set its watch; one that is set for a single event leaves with it. Touched by the I/O thread alone.
+ * The registered watchers of a client, by server path (including the chroot). A watcher is added when the response to
+ * its request arrives, and a one-time watcher is removed when it fires. Not thread-safe; used only by the I/O thread.
  */
 final class Watches {
-    /** What a watch was set on: as the requests that set them again sort them. */
+    /** The kinds of watches, in the order of their lists in a {@code setWatches} request. */
     enum Kind {
         DATA(WatchType.DATA, WatchEvent.Type.DATA_WATCH_REMOVED),
-        /** Set by a question for a znode that was not there. */
+        /** Set by {@code exists} on a znode that did not exist. */
         ABSENCE(WatchType.DATA, WatchEvent.Type.DATA_WATCH_REMOVED),
         CHILDREN(WatchType.CHILDREN, WatchEvent.Type.CHILD_WATCH_REMOVED),
         PERSISTENT(WatchType.PERSISTENT, WatchEvent.Type.PERSISTENT_WATCH_REMOVED),
@@ -50,9 +50,9 @@ final class Watches {
     }
 
     /**
-     * Forgets one watcher.
+     * Removes one watcher.
      *
-     * @return whether it was there
+     * @return whether it was registered
      */
     boolean remove(WatchType type, String path, Consumer<WatchEvent> watcher) {
         boolean found = false;
@@ -73,7 +73,7 @@ final class Watches {
                 .anyMatch(each -> each.getKey().isOf(type) && each.getValue().containsKey(path));
     }
 
-    /** Forgets the watchers of a path, and says who is to hear which removal. */
+    /** Removes the matching watchers of a path, and returns them grouped by the removal event to send. */
     Map<WatchEvent.Type, Set<Consumer<WatchEvent>>> remove(WatchType type, String path) {
         Map<WatchEvent.Type, Set<Consumer<WatchEvent>>> told = new EnumMap<>(WatchEvent.Type.class);
         byKind.forEach((kind, watchers) -> {
@@ -86,7 +86,7 @@ final class Watches {
         return told;
     }
 
-    /** The requests that set all watches again, in parts that every server takes. */
+    /** Returns the requests that restore all watches, split to fit any server's size limit. */
     WatchParts parts(int bytesMax, long lastZxid) {
         boolean persistent =
                 !of(Kind.PERSISTENT).isEmpty() || !of(Kind.PERSISTENT_RECURSIVE).isEmpty();
@@ -95,7 +95,7 @@ final class Watches {
         return parts;
     }
 
-    /** The watchers that an event is for, each once. Watchers for a single event are forgotten. */
+    /** Returns the distinct watchers of an event, and removes the one-time watchers among them. */
     Set<Consumer<WatchEvent>> take(WatchEvent.Type type, String path) {
         Set<Consumer<WatchEvent>> told = new LinkedHashSet<>();
         if (type != WatchEvent.Type.CHILDREN_CHANGED) {

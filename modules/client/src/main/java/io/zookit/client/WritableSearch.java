@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While a server without a quorum serves the client: asks the servers in turn, ever less often, whether one has a quorum. The question is
- * the four-letter word {@code isro}, the answer {@code rw} or {@code ro}.
+ * Searches for a server with a quorum while the client is connected to a read-only one. Probes the servers round-robin,
+ * with exponential backoff, using the four-letter command {@code isro}, which returns {@code rw} or {@code ro}.
  */
 final class WritableSearch {
     private static final Logger LOG = LoggerFactory.getLogger(WritableSearch.class);
@@ -45,18 +45,21 @@ final class WritableSearch {
         this.addresses = addresses;
     }
 
-    /** Begins to search. */
+    /** Starts a search. */
     void begin(long now) {
         pause = FIRST_PAUSE_MILLIS;
         next = now + pause;
     }
 
-    /** When to call {@link #search} next. */
+    /** Returns the time at which to call {@link #search} next. */
     long next() {
         return next;
     }
 
-    /** Asks the next server if it is time for that. Returns one with a quorum as soon as there is one. */
+    /**
+     * Probes the next server if a probe is due. Returns a server with a quorum once one is found, otherwise
+     * {@code null}.
+     */
     @Nullable
     Place search(long now) {
         Place writable = found;
@@ -90,7 +93,7 @@ final class WritableSearch {
         }
     }
 
-    /** The socket has something to do. */
+    /** Handles a readiness event of the probe's socket. */
     void ready(SelectionKey key) {
         SocketChannel ready = channel;
         Place place = asked;
@@ -124,7 +127,7 @@ final class WritableSearch {
 
     private void say(SocketChannel to, Wire by) throws IOException {
         if (by.agree()) {
-            // Four bytes have room in the buffer of a new socket.
+            // Four bytes always fit in the buffer of a new socket.
             by.write(ByteBuffer.wrap(QUESTION));
             said = true;
         }
@@ -136,7 +139,7 @@ final class WritableSearch {
         stop();
     }
 
-    /** Ends a question that is open. */
+    /** Cancels the current probe, if any. */
     void stop() {
         SocketChannel old = channel;
         channel = null;

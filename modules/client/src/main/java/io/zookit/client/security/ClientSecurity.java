@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the connections of a client are protected: by {@code zookeeper.client.secure} and {@code zookeeper.ssl.*}, and by the JAAS file that
- * {@code java.security.auth.login.config} names. One thread.
+ * The TLS and SASL configuration of a client. TLS is set by {@code zookeeper.client.secure} and
+ * {@code zookeeper.ssl.*}, SASL by the JAAS file in {@code java.security.auth.login.config}. Not thread-safe.
  */
 public final class ClientSecurity {
     private static final String SECURE = "zookeeper.client.secure";
@@ -26,7 +26,7 @@ public final class ClientSecurity {
     /**
      * Reads the properties and the files that they name.
      *
-     * @throws IllegalArgumentException when they cannot be used; the message says what is wrong with which
+     * @throws IllegalArgumentException if one is invalid; the message names it and the problem
      */
     public static ClientSecurity of(Map<String, String> properties) {
         String file = properties.getOrDefault(LOGINS, "");
@@ -43,19 +43,19 @@ public final class ClientSecurity {
     }
 
     /**
-     * Begins to carry bytes over a socket that is connected.
+     * Creates the plain or TLS transport for a connected socket.
      *
-     * @param host the server as the client was told its name
+     * @param host the server's name as given in the connect string
      */
     public Wire wire(SocketChannel channel, String host, int port) throws IOException {
         return connector.wire(channel, host, port);
     }
 
     /**
-     * Begins to prove to a server who the client is.
+     * Starts to authenticate with a server.
      *
-     * @return {@code null} when the client need not
-     * @throws IOException when the client has nothing to show; the message is for people
+     * @return {@code null} if SASL is not configured
+     * @throws IOException if the client has no usable credentials; the message is for users
      */
     public @Nullable Login login(InetAddress address, String host) throws IOException {
         return logins.login(address, host);

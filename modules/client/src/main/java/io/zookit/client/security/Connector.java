@@ -3,10 +3,8 @@ package io.zookit.client.security;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 
-/** Begins to carry bytes over a socket that is connected. */
+/** Creates the transport for a connected socket. */
 interface Connector {
-    /**
-     * @param host as the client was told its name
-     */
+    /** @param host the server's name as given in the connect string */
     Wire wire(SocketChannel channel, String host, int port) throws IOException;
 }

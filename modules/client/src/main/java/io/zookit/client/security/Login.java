@@ -4,18 +4,20 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves to one server who the client is, in requests that come before all others. Each is answered by a token, or by none. One thread.
+ * A SASL exchange with one server, which precedes all other requests. Each response may carry a token. Not thread-safe.
  */
 public interface Login {
-    /** The first token. It may be empty. */
+    /** Returns the first token, which may be empty. */
     byte[] begin() throws IOException;
 
     /**
-     * Takes the answer to a token.
+     * Processes the server's response to a token.
      *
-     * @param token what the server says; {@code null} when it has nothing to say, which is also how a server answers that asks for no login
-     * @return the next token, or {@code null} when there is none: the client goes on with its requests
-     * @throws IOException when the server has not proved itself, or wants what the client cannot give; the message is for people
+     * @param token the server's token, or {@code null} if it sent none, as a server that requires no authentication
+     *     does
+     * @return the next token, or {@code null} if the exchange is complete
+     * @throws IOException if the server failed to authenticate itself or requires something that the client cannot
+     *     provide; the message is for users
      */
     byte @Nullable [] next(byte @Nullable [] token) throws IOException;
 }

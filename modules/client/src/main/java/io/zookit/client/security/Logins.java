@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
-/** How the client proves who it is, to one server after the other. */
+/** Creates the SASL exchange for each connection. */
 interface Logins {
-    /** Not at all. */
+    /** No authentication. */
     Logins NONE = (address, host) -> null;
 
     /**
-     * Begins with a server.
+     * Starts to authenticate with a server.
      *
-     * @param address where it is
-     * @param host as the client was told its name
-     * @throws IOException when the client has nothing to show; the message is for people
+     * @param address the server's address
+     * @param host the server's name as given in the connect string
+     * @throws IOException if the client has no usable credentials; the message is for users
      */
     @Nullable
     Login login(InetAddress address, String host) throws IOException;

@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** The bytes as they are. */
+/** The unencrypted transport. */
 final class PlainWire implements Wire {
-    /** What a port for TLS may say to a client without: the first byte of an alert. An answer that begins with it would have 350 MB. */
+    /**
+     * The first byte of a TLS alert, which a TLS port may send to a plaintext client. A real response that starts with
+     * it would be 350 MB long.
+     */
     private static final int TLS_ALERT = 21;
 
     private static final String TLS_PORT = "its port is for TLS (zookeeper.client.secure=true)";
@@ -63,6 +66,6 @@ final class PlainWire implements Wire {
 
     @Override
     public void end() {
-        // The end of the socket says it.
+        // Closing the socket is enough.
     }
 }

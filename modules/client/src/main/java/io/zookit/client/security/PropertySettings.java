@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Settings that stand in properties with the prefix {@code zookeeper.}, as those of Apache ZooKeeper's client do. */
+/** Settings read from properties with the prefix {@code zookeeper.}, as in Apache ZooKeeper's client. */
 final class PropertySettings implements Settings {
     private static final String PREFIX = "zookeeper.";
 
@@ -57,7 +57,7 @@ final class PropertySettings implements Settings {
         };
     }
 
-    /** Without the value of a password. */
+    /** Omits the value of a password from the message. */
     @Override
     public SettingException invalid(String name, String expected) {
         String shown = name.endsWith("assword")

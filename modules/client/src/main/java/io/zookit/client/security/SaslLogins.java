@@ -12,9 +12,9 @@ import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** Logins by SASL, with what a section of a JAAS file says: a user with a password, or Kerberos. */
+/** SASL authentication configured by a section of a JAAS file: a user name and password, or Kerberos. */
 final class SaslLogins implements Logins {
-    /** What both sides of DIGEST-MD5 know each other by (client protocol). */
+    /** The protocol and server names that ZooKeeper uses for DIGEST-MD5. */
     private static final String PROTOCOL = "zookeeper";
 
     private static final String SERVER_NAME = "zk-sasl-md5";
@@ -29,11 +29,11 @@ final class SaslLogins implements Logins {
     }
 
     /**
-     * Reads the section, and logs in where it is for Kerberos.
+     * Reads the JAAS section, and logs in if it configures Kerberos.
      *
      * @param file the JAAS file
-     * @return no logins when the file has no such section, and none was asked for
-     * @throws IllegalArgumentException when it cannot be used
+     * @return {@code Logins.NONE} if no section was named explicitly and the file lacks the default one
+     * @throws IllegalArgumentException if the configuration is invalid or the login fails
      */
     static Logins open(String file, Map<String, String> properties) {
         String name = properties.get("zookeeper.sasl.clientconfig");
@@ -71,7 +71,7 @@ final class SaslLogins implements Logins {
         if (properties
                 .getOrDefault("zookeeper.sasl.client.canonicalize.hostname", "true")
                 .equals("true")) {
-            // An address without a name is answered by itself.
+            // If the reverse lookup fails, this returns the address itself.
             String canonical = address.getCanonicalHostName();
             name = canonical.equals(address.getHostAddress()) ? host : canonical;
         }

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.Map;
 
-/** Connections by TLS. */
+/** Creates TLS transports. */
 public final class TlsConnector implements Connector {
-    /** What the properties begin with. */
+    /** The prefix of the TLS properties. */
     public static final String PREFIX = "zookeeper.ssl.";
 
     private final ClientTls tls;
@@ -17,17 +17,15 @@ public final class TlsConnector implements Connector {
         this.tls = tls;
     }
 
-    /**
-     * @throws IllegalArgumentException when there is something wrong with them, or with the files that they name
-     */
+    /** @throws IllegalArgumentException if a TLS property, or a file that it names, is invalid */
     static Connector open(Map<String, String> properties) {
         return new TlsConnector(read(properties));
     }
 
     /**
-     * The same for what needs no wire.
+     * Reads the TLS configuration, for callers that use their own sockets.
      *
-     * @throws IllegalArgumentException when there is something wrong with them, or with the files that they name
+     * @throws IllegalArgumentException if a TLS property, or a file that it names, is invalid
      */
     public static ClientTls read(Map<String, String> properties) {
         try {

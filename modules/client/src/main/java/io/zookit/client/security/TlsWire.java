@@ -11,7 +11,10 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
-/** The bytes by TLS. The work of a handshake is done by the calling thread: a client has nothing else to do meanwhile. */
+/**
+ * The TLS transport. Handshake tasks run on the calling thread, because the client has no other work until the
+ * handshake is complete.
+ */
 final class TlsWire implements Wire {
     private static final String ENDED = "the server has ended the handshake: either its port is not for TLS"
             + " (zookeeper.client.secure=false), or its log says why";
@@ -54,7 +57,7 @@ final class TlsWire implements Wire {
         } catch (EOFException explained) {
             throw explained;
         } catch (IOException reset) {
-            // A server that takes the handshake for a request leaves most of it unread.
+            // A plaintext server mistakes the handshake for a request and closes with unread input, causing a reset.
             throw new IOException(ENDED + " (" + reset.getMessage() + ")", reset);
         }
     }
@@ -64,7 +67,7 @@ final class TlsWire implements Wire {
         return status != HandshakeStatus.NOT_HANDSHAKING && status != HandshakeStatus.FINISHED;
     }
 
-    /** Whether there is more to do at once. */
+    /** Performs one handshake step, and returns whether another can follow without waiting. */
     private boolean step() throws IOException {
         send();
         return switch (engine.getHandshakeStatus()) {
@@ -98,14 +101,14 @@ final class TlsWire implements Wire {
         }
     }
 
-    /** Brings in what the socket has. */
+    /** Reads from the socket, and returns whether any bytes arrived. */
     private boolean receive() throws IOException {
         int count = channel.read(arrived);
         ended |= count < 0;
         return count > 0;
     }
 
-    /** Decrypts one record, if a whole one has come and the one before was read. */
+    /** Decrypts one record, if a complete one has arrived and the previous one has been consumed. */
     private boolean decrypt() throws SSLException {
         if (plain.hasRemaining()) {
             return false;
@@ -146,14 +149,14 @@ final class TlsWire implements Wire {
                 goOnAgreeing();
             }
         } catch (SSLException refused) {
-            // With TLS 1.3 a server decides on the client's certificate when the client takes the handshake for done.
+            // In TLS 1.3, the server validates the client's certificate after the client has finished the handshake.
             throw explained(refused);
         }
         int count = into.position() - before;
         return count == 0 && ended ? -1 : count;
     }
 
-    /** The server may want new keys at any time. */
+    /** Handles post-handshake messages: the server may request a key update at any time. */
     private void goOnAgreeing() throws IOException {
         if (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
             runTasks();
@@ -184,7 +187,7 @@ final class TlsWire implements Wire {
                 throw new EOFException("the connection is closed");
             }
         } finally {
-            // Also when it fails: nothing was written then.
+            // Flip after a failure too, which leaves the buffer empty.
             leaving.flip();
         }
     }
@@ -214,7 +217,7 @@ final class TlsWire implements Wire {
         }
     }
 
-    /** For people; the server is told as well, so that its log says the same. */
+    /** Returns an exception with a readable message, and sends the TLS alert so that the server logs the same cause. */
     private IOException explained(SSLException refused) {
         IOException explained =
                 new IOException(HandshakeFailure.reasonForClient(refused, TlsConnector.PREFIX), refused);

@@ -3,28 +3,29 @@ package io.zookit.client.security;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Carries the bytes of a session over a socket that is connected. No method waits. One thread. */
+/** The plain or TLS transport of a session over a connected socket. No method blocks. Not thread-safe. */
 public interface Wire {
     /**
-     * Goes on with what both sides have to agree on first.
+     * Advances the transport's handshake, if it has one.
      *
-     * @return whether they have; only then can anything be read or written
+     * @return whether it is complete; reads and writes are allowed only then
      */
     boolean agree() throws IOException;
 
     /**
-     * Reads what has come, as far as there is room for it. When the buffer is full there may be more, of which the socket knows nothing.
+     * Reads the available bytes that fit in the buffer. If it fills up, more bytes may be buffered here without the
+     * socket being readable.
      *
-     * @return how many bytes; -1 when the server has ended the connection
+     * @return the number of bytes read, or -1 if the server has closed the connection
      */
     int read(ByteBuffer into) throws IOException;
 
-    /** Takes as much as the socket has room for. */
+    /** Writes as much as the socket accepts. */
     void write(ByteBuffer from) throws IOException;
 
-    /** Whether something that was taken waits for room in the socket. */
+    /** Returns whether buffered output is waiting for the socket to become writable. */
     boolean isFull();
 
-    /** Tells the server that this is the end, if there is room for it. The socket stays the caller's to close. */
+    /** Sends a close notification, if the transport has one and the socket accepts it. The caller closes the socket. */
     void end() throws IOException;
 }

@@ -1,8 +1,10 @@
 /**
- * How a connection is protected, as the system properties of Apache ZooKeeper's client say: {@link io.zookit.client.security.ClientSecurity} reads
- * them, {@link io.zookit.client.security.Wire} carries the bytes, and {@link io.zookit.client.security.Login} proves who the client is.
+ * TLS and SASL for client connections, configured by the system properties of Apache ZooKeeper's client.
+ * {@link io.zookit.client.security.ClientSecurity} reads the properties, {@link io.zookit.client.security.Wire} is the
+ * transport, and {@link io.zookit.client.security.Login} authenticates the client.
  *
- * <p>The modules for TLS and SASL are needed only where the properties ask for them: a process that loads plugins leaves them to these.
+ * <p>The TLS and SASL modules are needed only if the properties enable them. A process that loads plugins omits them,
+ * because plugins bring their own.
  */
 @NullMarked
 package io.zookit.client.security;
