@@ -1,4 +1,7 @@
-/** What a coordination server is used for, by its client: configuration, load balancing, names, barriers, groups, elections, locks and queues. */
+/**
+ * Coordination recipes for the Zookit client: configuration, load balancing, sequence numbers, barriers, group
+ * membership, leader election, locks and queues.
+ */
 module io.zookit.recipes {
     requires transitive io.zookit.client;
     requires static org.jspecify;

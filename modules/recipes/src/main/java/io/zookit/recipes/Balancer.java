@@ -8,7 +8,9 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Spreads calls over the living members of a {@link Group}, whose texts are their addresses. */
+/**
+ * A round-robin load balancer over the live members of a {@link Group}, whose texts are their addresses. Thread-safe.
+ */
 public final class Balancer implements AutoCloseable {
     private final Group group;
     private final AtomicInteger turn;
@@ -20,16 +22,16 @@ public final class Balancer implements AutoCloseable {
     }
 
     /**
-     * Follows the group until it is closed.
+     * Creates a balancer that follows a group until it is closed.
      *
-     * @param chance chooses the member to begin with, so that not all callers begin with the same
-     * @param failed hears why the group is followed no more
+     * @param chance selects the first member, so that callers do not all start with the same one
+     * @param failed receives the failure that ends the subscription
      */
     public static Balancer over(Client client, String path, Random chance, Consumer<ClientException> failed) {
         return new Balancer(client, path, chance, failed);
     }
 
-    /** The address of the member whose turn it is; empty when there is none. Any thread, without a request. */
+    /** Returns the address of the next member, or empty if there is none. Sends no request. */
     public Optional<String> next() {
         List<String> now = addresses;
         return now.isEmpty()

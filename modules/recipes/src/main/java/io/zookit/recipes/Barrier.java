@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets several clients begin together and end together. Who enters leaves a mark, and who is done another one; a client that dies takes both along.
- * Each round needs a path of its own, whose data belong to the barrier.
+ * A double barrier, which lets several clients start and finish together. A client creates one ephemeral znode on
+ * entering and another when it is done; both disappear if its session ends. Each use needs its own path, whose data is
+ * reserved for the barrier.
  */
 public final class Barrier implements AutoCloseable {
     private static final String ENTERED = "in-";
@@ -31,7 +32,7 @@ public final class Barrier implements AutoCloseable {
         this.entered = entered;
     }
 
-    /** Enters, and waits until so many clients have. */
+    /** Enters the barrier and waits until the given number of clients have entered. */
     public static Barrier enter(Client client, String path, int clients) throws InterruptedException {
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
         String entered = requests.createOnce(path, ENTERED, List.of(""), null).get(0);
@@ -49,8 +50,8 @@ public final class Barrier implements AutoCloseable {
     }
 
     /**
-     * Who finds that all are there writes down who they are, before it goes on: it may be gone by the time the others look, who would then wait for
-     * ever.
+     * Waits for the other clients. A client that finds all of them present first writes their names into the barrier's
+     * znode. Otherwise it could leave before the others list the children, and they would wait forever.
      */
     private void awaitAll(int clients, Requests requests) throws InterruptedException {
         RetryLimit writeLimit = requests.retryLimit();
@@ -91,9 +92,9 @@ public final class Barrier implements AutoCloseable {
     }
 
     /**
-     * Says that this client is done, and waits until all who have entered are, or are gone.
+     * Marks this client as done, and waits until every client that entered is done or gone.
      *
-     * @throws IllegalStateException when the barrier is closed meanwhile
+     * @throws IllegalStateException if the barrier is closed during the wait
      */
     public void leave() throws InterruptedException {
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
