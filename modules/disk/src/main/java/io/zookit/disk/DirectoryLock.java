@@ -29,7 +29,8 @@ public record DirectoryLock(Path path, AutoCloseable lock) implements AutoClosea
         } catch (IOException e) {
             throw new StorageException(
                     "cannot create and write " + directory + ": " + e
-                            + "; create it and give it to the user the server runs as, or configure another directory",
+                            + "; create the directory and make the server's user its owner, or configure another"
+                            + " directory",
                     e);
         }
         if (lock == null) {
@@ -56,7 +57,7 @@ public record DirectoryLock(Path path, AutoCloseable lock) implements AutoClosea
             // An earlier process may have created files without forcing the directory. Make them durable before use.
             disk.forceDirectory(path);
         } catch (IOException e) {
-            throw DiskFailure.of("clear unfinished files in", path, e);
+            throw DiskFailure.of("delete unfinished files in", path, e);
         }
     }
 

@@ -20,11 +20,11 @@ public final class DiskFailure {
 
     private static String reason(IOException cause) {
         if (cause instanceof ClosedByInterruptException) {
-            return "the thread was interrupted, which closes the file; storage threads must not be";
+            return "the file was closed by a thread interrupt; storage threads must not be interrupted";
         }
         String message = String.valueOf(cause.getMessage());
         String kind = cause.getClass().getSimpleName();
         String reason = kind.equals("IOException") ? message : kind + " " + message;
-        return message.contains("No space left") ? reason + "; free some space and start again" : reason;
+        return message.contains("No space left") ? reason + "; free some space and restart the server" : reason;
     }
 }

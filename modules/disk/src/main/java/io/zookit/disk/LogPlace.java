@@ -57,10 +57,10 @@ public final class LogPlace {
         return new StorageException(
                 "the log that belongs to " + data + " is in " + noted + ", and there is none in " + log
                         + ": the latest transactions would be missing. Set dataLogDir=" + noted
-                        + " and see that its disk is mounted, or move the files log.* to " + log
+                        + " and check that the disk is mounted, or move the files log.* to " + log
                         + ". If that log is lost, delete the file " + data.resolve(NAME)
                         + " to start with the newest snapshot; in an ensemble, move " + data
-                        + " away instead, and this server gets everything from the others",
+                        + " away instead, so that this server resynchronizes from the leader",
                 null);
     }
 
@@ -75,7 +75,7 @@ public final class LogPlace {
             } catch (StorageException failure) {
                 // The transactions are safe, and the next startup retries.
                 LOGGER.warn(
-                        "It could not be noted that the log is in {}; keep dataLogDir in the configuration: {}",
+                        "Cannot record the log directory {}; keep dataLogDir in the configuration: {}",
                         log,
                         failure.getMessage());
             }

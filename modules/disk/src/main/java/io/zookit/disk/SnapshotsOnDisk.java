@@ -132,7 +132,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
             read(zxid, Nowhere.INSTANCE);
             return true;
         } catch (StorageException e) {
-            LOGGER.error("A snapshot cannot be read, so it does not count as one that is kept: {}", e.getMessage());
+            LOGGER.error("Cannot read a snapshot; it does not count toward the retained snapshots: {}", e.getMessage());
             return false;
         }
     }

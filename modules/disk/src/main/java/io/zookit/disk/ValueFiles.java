@@ -69,7 +69,7 @@ public final class ValueFiles implements ValueStore {
         String expected = header(name, value);
         String found = new String(content, 0, Math.min(headerEnd + 1, content.length), StandardCharsets.UTF_8);
         if (!found.equals(expected)) {
-            throw damaged(path, "its first line does not fit its bytes");
+            throw damaged(path, "the header line does not match the content");
         }
         return value;
     }
