@@ -77,7 +77,7 @@ final class BackgroundSpares implements Spares {
         try {
             return SpareFile.kept(disk, directory, NAME, bytes);
         } catch (StorageException e) {
-            LOGGER.warn("The log file that was prepared before cannot be used: {}", e.getMessage());
+            LOGGER.warn("Cannot reuse the preallocated log file: {}", e.getMessage());
             return null;
         }
     }
@@ -91,7 +91,7 @@ final class BackgroundSpares implements Spares {
                     : SpareFile.filled(disk, directory, NAME, bytes, this::stopsAfterPause);
         } catch (StorageException e) {
             // The log continues without a spare file. If the disk is full, its own write fails and stops it.
-            LOGGER.warn("No log file could be prepared: {}", e.getMessage());
+            LOGGER.warn("Cannot preallocate a log file: {}", e.getMessage());
         }
         deliver(made);
     }
@@ -136,7 +136,7 @@ final class BackgroundSpares implements Spares {
         try {
             preparing.start();
         } catch (OutOfMemoryError noThread) {
-            LOGGER.warn("No log file could be prepared, for the system has no thread left: {}", noThread.getMessage());
+            LOGGER.warn("Cannot start the thread that preallocates a log file: {}", noThread.getMessage());
             deliver(null);
         }
     }

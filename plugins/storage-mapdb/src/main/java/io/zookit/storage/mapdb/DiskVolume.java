@@ -54,7 +54,7 @@ final class DiskVolume extends Volume {
         try {
             file.truncate(length);
         } catch (IOException e) {
-            throw DiskFailure.of("cut to " + length + " bytes", path, e);
+            throw DiskFailure.of("truncate to " + length + " bytes", path, e);
         }
     }
 
@@ -107,7 +107,7 @@ final class DiskVolume extends Volume {
     public DataInput2 getDataInput(long offset, int length) {
         // A corrupt table can request any length; a valid one never requests more than a page.
         if (length > SnapshotLayout.PAGE_BYTES) {
-            throw new StorageException("the table in " + path + " asks for " + length + " bytes at once", null);
+            throw new StorageException("the table in " + path + " requests " + length + " bytes at once", null);
         }
         return new DataInput2.ByteArray(read(offset, length).array());
     }
@@ -174,7 +174,7 @@ final class DiskVolume extends Volume {
         try {
             return file.length();
         } catch (IOException e) {
-            throw DiskFailure.of("ask the length of", path, e);
+            throw DiskFailure.of("get the length of", path, e);
         }
     }
 

@@ -75,7 +75,7 @@ final class FrameCursor {
             return bad("the length of the frame is " + length);
         }
         if (window.getInt(start + FrameLayout.MARK) != header.mark()) {
-            return bad("the frame does not have the mark of this file");
+            return bad("the frame's marker does not match this file");
         }
         start = load(length, limit);
         int expected = window.getInt(start + FrameLayout.CRC);
@@ -95,13 +95,13 @@ final class FrameCursor {
         int end = start + length;
         for (int i = 0; i < count; i++) {
             if (end - position < FrameLayout.RECORD_HEADER_BYTES) {
-                return bad("a record goes beyond its frame");
+                return bad("a record extends beyond its frame");
             }
             long recordZxid = window.getLong(position);
             int recordLength = window.getInt(position + Long.BYTES);
             position += FrameLayout.RECORD_HEADER_BYTES;
             if (recordZxid <= lastZxid || recordLength < 0 || recordLength > end - position) {
-                return bad("a record is out of order or goes beyond its frame");
+                return bad("a record is out of order or extends beyond its frame");
             }
             position += recordLength;
             lastZxid = recordZxid;

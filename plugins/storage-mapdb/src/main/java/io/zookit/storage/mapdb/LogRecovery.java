@@ -132,7 +132,7 @@ final class LogRecovery {
             }
             long end = cursor.offset();
             TailScan scan = TailScan.of(volume, header, end);
-            String problem = step == FrameCursor.Step.BAD ? cursor.problem() : "no frame begins here";
+            String problem = step == FrameCursor.Step.BAD ? cursor.problem() : "no frame starts at this offset";
             if (scan.witnessOffset() >= 0) {
                 throw damaged(
                         segment,
@@ -146,7 +146,7 @@ final class LogRecovery {
             }
             if (scan.isTorn(end)) {
                 Zeros.write(volume, end, scan.nonZeroEnd());
-                repairs.add(segment.path() + ": cut " + (scan.nonZeroEnd() - end)
+                repairs.add(segment.path() + ": truncated " + (scan.nonZeroEnd() - end)
                         + " bytes of an unfinished write at offset " + end + ", after zxid " + Zxid.text(lastZxid));
             }
             volume.sync();
@@ -169,7 +169,7 @@ final class LogRecovery {
             throw damaged(
                     segment,
                     cursor.offset(),
-                    "the frame follows zxid " + Zxid.text(cursor.previousZxid()) + ", the one before it ends with "
+                    "the frame follows zxid " + Zxid.text(cursor.previousZxid()) + ", but the previous frame ends with "
                             + Zxid.text(lastZxid));
         }
         if (!hasRecords && cursor.hasRecords() && cursor.firstZxid() != segment.firstZxid()) {

@@ -68,15 +68,15 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
         int version = bytes.getInt(8);
         if (version != VERSION) {
             throw new StorageException(
-                    path + " has log format " + version + ", this server knows " + VERSION
-                            + "; start the version that wrote it",
+                    path + " has log format " + version + ", but this server supports " + VERSION
+                            + "; start the version that wrote the file",
                     null);
         }
         SegmentHeader header =
                 new SegmentHeader(bytes.getLong(16), bytes.getLong(24), bytes.getLong(32), bytes.getLong(40));
         if (header.firstZxid != nameZxid) {
             throw new CorruptStorageException(path + " begins with zxid " + FileNames.of("", header.firstZxid)
-                    + ", its name says otherwise; give the file its name back");
+                    + ", which does not match the file name; restore the original file name");
         }
         return header;
     }

@@ -190,7 +190,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         long millis = (clock.monotonicNanos() - start) / 1_000_000;
         if (millis > options.syncWarningMillis()) {
             LOGGER.warn(
-                    "Forcing the log took {} ms, which every write waits for. Put {} on a disk of its own. File: {}",
+                    "Slow fsync of the transaction log took {} ms and delays all writes. Put {} on a dedicated disk."
+                            + " File: {}",
                     millis,
                     directory,
                     target.segment().path());
@@ -356,8 +357,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         boolean holds = kept > 0 && zxid <= lastZxid && truncation.contains(all.get(kept - 1), zxid);
         if (!empties && !holds) {
             throw new StorageException(
-                    "the log in " + directory + " cannot be cut after zxid " + Zxid.text(zxid)
-                            + ": it has no such record, it goes from " + Zxid.text(firstZxid()) + " to "
+                    "the log in " + directory + " cannot be truncated after zxid " + Zxid.text(zxid)
+                            + ": no such record in the range " + Zxid.text(firstZxid()) + " to "
                             + Zxid.text(lastZxid) + "; nothing was changed",
                     null);
         }
@@ -389,7 +390,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             tail = end.tail();
             if (end.lastZxid() != zxid) {
                 throw new StorageException(
-                        last.path() + " ends with zxid " + Zxid.text(end.lastZxid()) + " after it was cut after "
+                        last.path() + " ends with zxid " + Zxid.text(end.lastZxid()) + " after truncation to "
                                 + Zxid.text(zxid),
                         null);
             }
@@ -407,7 +408,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         StorageException before = failure;
         if (before != null) {
             throw new StorageException(
-                    "the log in " + directory + " has failed before and takes nothing more: " + before.getMessage(),
+                    "the log in " + directory + " rejects writes after an earlier failure: " + before.getMessage(),
                     before);
         }
     }

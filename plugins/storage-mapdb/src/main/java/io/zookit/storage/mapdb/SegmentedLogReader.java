@@ -113,7 +113,7 @@ final class SegmentedLogReader implements LogReader {
             case END -> {
                 if (successor == null) {
                     if (frames.offset() < limit) {
-                        throw damaged(current, frames, "no frame begins here");
+                        throw damaged(current, frames, "no frame starts at this offset");
                     }
                     return null;
                 }
@@ -124,7 +124,7 @@ final class SegmentedLogReader implements LogReader {
                     throw damaged(
                             current,
                             frames,
-                            "no frame begins here, but the next log file follows zxid "
+                            "no frame starts at this offset, but the next log file follows zxid "
                                     + Zxid.text(successor.header().previousZxid()));
                 }
                 return open(successor, SegmentHeader.BYTES);
@@ -147,7 +147,7 @@ final class SegmentedLogReader implements LogReader {
     }
 
     private static StorageException changed() {
-        return new StorageException("the log was cut while it was read; read it again", null);
+        return new StorageException("the log was truncated during the read; retry the read", null);
     }
 
     @Override
@@ -163,7 +163,7 @@ final class SegmentedLogReader implements LogReader {
     private FrameCursor current() {
         FrameCursor frames = cursor;
         if (frames == null) {
-            throw new IllegalStateException("there is a record only after next() has said so");
+            throw new IllegalStateException("no current record: next() must return true first");
         }
         return frames;
     }

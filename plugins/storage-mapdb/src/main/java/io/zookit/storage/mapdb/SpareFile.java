@@ -64,12 +64,13 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
         try {
             usable = disk.usableBytes(directory);
         } catch (IOException e) {
-            throw DiskFailure.of("ask the free space of", directory, e);
+            throw DiskFailure.of("get the free space of", directory, e);
         }
         if (usable < bytes) {
             throw new StorageException(
-                    "no room for the next log segment in " + directory + ": it takes " + bytes + " bytes, " + usable
-                            + " are free; free some space or set a smaller preAllocSize, and start again",
+                    "not enough disk space for the next log segment in " + directory + ": " + bytes
+                            + " bytes are required, " + usable
+                            + " are free; free some space or set a smaller preAllocSize, and restart the server",
                     null);
         }
     }

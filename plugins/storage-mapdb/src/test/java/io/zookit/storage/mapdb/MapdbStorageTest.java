@@ -280,7 +280,7 @@ final class MapdbStorageTest {
         disk.usableBytes(Storages.SEGMENT_BYTES - 1);
         MapdbStorage storage = Storages.openOn(disk);
         StorageException e = assertThrows(StorageException.class, () -> write(storage, 1));
-        assertTrue(e.getMessage().contains("no room for the next log segment in /log/mapdb-1"), e.getMessage());
+        assertTrue(e.getMessage().contains("disk space for the next log segment in /log/mapdb-1"), e.getMessage());
         assertEquals(0, storage.log().lastZxid());
         storage.close();
     }
