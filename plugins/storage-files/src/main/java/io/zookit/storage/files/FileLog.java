@@ -159,7 +159,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     private void requireSound() {
         if (failed) {
-            throw new StorageException("an earlier write to the log in " + directory + " has failed; restart", null);
+            throw new StorageException("an earlier write to the log in " + directory
+                    + " has failed; restart the server", null);
         }
     }
 
@@ -246,7 +247,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
             lastAppended = lastZxid;
         } catch (IOException e) {
             failed = true;
-            throw DiskFailure.of("cut the log in", directory, e);
+            throw DiskFailure.of("truncate the log in", directory, e);
         }
     }
 
@@ -265,9 +266,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
         long end = index < 0 ? -1 : endOf(all.get(index), zxid);
         if (end < 0) {
             throw new StorageException(
-                    "the log in " + directory + " cannot be cut after " + Zxid.text(zxid) + ": it goes from "
+                    "the log in " + directory + " cannot be truncated after " + Zxid.text(zxid) + ": the range "
                             + Zxid.text(firstZxid()) + " to " + Zxid.text(lastZxid)
-                            + " and does not have that transaction. Nothing was changed",
+                            + " does not contain that transaction. Nothing was changed",
                     null);
         }
         deleteFrom(all, index + 1);

@@ -123,7 +123,7 @@ final class FileLogReader implements LogReader {
      */
     private @Nullable LogCursor end(LogCursor entries, LogCursor.Step step, long limit, @Nullable LogFile successor) {
         LogFile ending = Objects.requireNonNull(current);
-        String problem = step == LogCursor.Step.BAD ? entries.problem() : "no entry begins here";
+        String problem = step == LogCursor.Step.BAD ? entries.problem() : "no entry starts at this offset";
         if (ending.endIsKnown() && entries.offset() < limit && log.get().contains(ending)) {
             throw LogEnd.damaged(ending.path(), entries.offset(), problem);
         }
@@ -138,7 +138,7 @@ final class FileLogReader implements LogReader {
                     ending.path(),
                     entries.offset(),
                     problem + ", and transactions are missing between " + Zxid.text(last) + " and "
-                            + Zxid.text(successor.firstZxid()) + ", with which the next file begins");
+                            + Zxid.text(successor.firstZxid()) + ", the first zxid of the next file");
         }
         return open(successor);
     }
@@ -165,7 +165,7 @@ final class FileLogReader implements LogReader {
     private LogCursor opened() {
         LogCursor entries = cursor;
         if (entries == null) {
-            throw new IllegalStateException("there is a record only after next() has said so");
+            throw new IllegalStateException("no current record: next() must return true first");
         }
         return entries;
     }

@@ -66,7 +66,7 @@ final class LogCursor {
             return checksum == 0 ? Step.END : bad("an entry has a checksum and no length");
         }
         if (length < LogFormat.RECORD_BYTES_MIN || length > left - LogFormat.entryBytes(0)) {
-            return bad("an entry of " + length + " bytes cannot stand here");
+            return bad("an entry has an invalid length of " + length + " bytes");
         }
         if (length > WINDOW_BYTES && !isSound(length, checksum)) {
             return bad("an entry of " + length + " bytes fails its checksum");
@@ -79,7 +79,7 @@ final class LogCursor {
             return bad("the entry fails its checksum");
         }
         if (entry.get(start + length) != LogFormat.ENTRY_END) {
-            return bad("the byte that closes the entry is missing");
+            return bad("the end-of-entry byte is missing");
         }
         long next = LogFormat.zxidOf(found);
         if (next < zxid) {

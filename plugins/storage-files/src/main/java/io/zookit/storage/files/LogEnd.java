@@ -91,7 +91,7 @@ record LogEnd(long firstStray) {
                         firstStray = at + i;
                     }
                     if (entriesAreDamage && entryMayStart(i, count) && isEntry(at + i, chunk.getInt(i + Long.BYTES))) {
-                        throw damaged(path, end, problem + ", but a sound entry follows at offset " + (at + i));
+                        throw damaged(path, end, problem + ", but a valid entry follows at offset " + (at + i));
                     }
                 }
                 if (firstStray >= 0 && !entriesAreDamage) {

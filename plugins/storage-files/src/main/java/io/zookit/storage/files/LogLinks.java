@@ -38,7 +38,8 @@ final class LogLinks {
                     : new String(stored, StandardCharsets.US_ASCII).lines().toList();
         } catch (CorruptStorageException damaged) {
             LOGGER.warn(
-                    "{}; the server starts without it, and as a leader sends snapshots where the log would have done",
+                    "{}; starting without this file. As leader, this server may send a snapshot where the log would"
+                            + " suffice",
                     damaged.getMessage());
             return List.of();
         }

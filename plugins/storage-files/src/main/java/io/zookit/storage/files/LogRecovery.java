@@ -120,7 +120,7 @@ final class LogRecovery {
         while (step == LogCursor.Step.ENTRY) {
             step = cursor.next(length);
         }
-        String problem = step == LogCursor.Step.BAD ? cursor.problem() : "no entry begins here";
+        String problem = step == LogCursor.Step.BAD ? cursor.problem() : "no entry starts at this offset";
         LogEnd end = LogEnd.of(file, path, cursor, problem);
         boolean isOurs = LogEnd.syncedOffset(file) != 0;
         // Data that survived only in the page cache is treated as durable from now on, so sync it before the header
@@ -130,7 +130,7 @@ final class LogRecovery {
             cut(file, cursor.offset(), isOurs);
         }
         if (end.isTorn()) {
-            repairs.add(path + ": cut an unfinished write at offset " + cursor.offset() + " (" + problem + ")");
+            repairs.add(path + ": truncated an unfinished write at offset " + cursor.offset() + " (" + problem + ")");
         }
         return cursor;
     }

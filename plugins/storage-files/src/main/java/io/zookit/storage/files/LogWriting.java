@@ -97,7 +97,7 @@ final class LogWriting implements AutoCloseable {
         file.force();
         long took = clock.monotonicMillis() - began;
         if (took > options.syncWarningMillis()) {
-            LOGGER.warn("forcing {} took {} ms, which every write waits for: the disk is slow", entry.path(), took);
+            LOGGER.warn("Slow fsync of {} took {} ms and delays all writes. Check the disk", entry.path(), took);
         }
     }
 

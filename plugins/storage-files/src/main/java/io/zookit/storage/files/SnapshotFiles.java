@@ -135,8 +135,9 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         Path path = directory.resolve(found.get(0).name());
         if (!isReadable(found.get(0).packing())) {
             throw new StorageException(
-                    path + " is packed in a way that is not read here; have the server that wrote it write one"
-                            + " with snapshot.compression.method=gz or without compression, and stop it then",
+                    path + " uses an unsupported compression method; make the server that wrote the file take a"
+                            + " snapshot with snapshot.compression.method=gz or without compression, then stop that"
+                            + " server",
                     null);
         }
         ListedSink listed = lists.isEmpty() ? new ListedSink(sink) : null;

@@ -154,7 +154,7 @@ final class FilesStorageTest {
                 CorruptStorageException damage =
                         assertThrows(CorruptStorageException.class, found::open, "hole of " + hole);
                 String message = String.valueOf(damage.getMessage());
-                assertTrue(message.contains("a sound entry follows at offset " + (end + hole)), message);
+                assertTrue(message.contains("a valid entry follows at offset " + (end + hole)), message);
             }
         }
     }
