@@ -19,17 +19,18 @@ final class BindFailure {
 
     private static String explanation(InetSocketAddress address, Throwable reason) {
         if (address.isUnresolved()) {
-            return "the host name is not known here. Correct clientPortAddress, or the resolver.";
+            return "the host name cannot be resolved. Correct clientPortAddress or the DNS configuration.";
         }
         String said = String.valueOf(reason.getMessage());
         if (isInUse(reason)) {
             return "the port is in use. Stop the process that listens there, or choose another port.";
         }
         if (said.contains("Cannot assign")) {
-            return "the address is not one of this machine's. Correct clientPortAddress, or leave it out to listen on all.";
+            return "the address does not belong to this machine. Correct clientPortAddress, or remove the setting to"
+                    + " listen on all addresses.";
         }
         if (said.contains("ermission denied")) {
-            return "the system does not permit it. Choose a port above 1023, or grant the right to bind it.";
+            return "permission denied. Choose a port above 1023, or grant the permission to bind privileged ports.";
         }
         return said + ". Check clientPort and clientPortAddress.";
     }

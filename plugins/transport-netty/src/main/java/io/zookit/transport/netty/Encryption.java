@@ -119,7 +119,7 @@ final class Encryption implements Executor {
         try {
             execute(takesChanges ? tls::refresh : tls::tellOfEnd);
         } catch (OutOfMemoryError noThread) {
-            LOG.warn("The files for TLS are not looked at this time: {}", noThread.getMessage());
+            LOG.warn("Skipping this check of the TLS files: cannot start a thread: {}", noThread.getMessage());
         } catch (RejectedExecutionException ending) {
             LOG.debug("The files for TLS are not looked at any more: the transport is closed");
         }
@@ -134,7 +134,7 @@ final class Encryption implements Executor {
         }
         if (!ended) {
             LOG.warn(
-                    "A handshake still waits for an answer from elsewhere {} ms after it was told to end",
+                    "A TLS handshake is still blocked {} ms after shutdown was requested",
                     timeoutMillis);
         }
     }

@@ -68,7 +68,7 @@ final class EventLoops {
                 if (!Epoll.isAvailable()) {
                     Throwable reason = Epoll.unavailabilityCause();
                     throw new TransportException(
-                            "Epoll is not available here: " + reason
+                            "Epoll is not available: " + reason
                                     + ". Set transport.netty.nativeTransport to auto, or run on Linux with the native library.",
                             reason);
                 }
@@ -114,7 +114,7 @@ final class EventLoops {
             ended &= !thread.isAlive();
         }
         if (!ended) {
-            LOG.warn("An event loop is still at work {} ms after it was told to end", timeoutMillis);
+            LOG.warn("An event loop is still running {} ms after shutdown was requested", timeoutMillis);
         }
     }
 }

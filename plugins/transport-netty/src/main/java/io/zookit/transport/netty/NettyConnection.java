@@ -201,7 +201,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
     @Override
     public void giveUp() {
         LOG.warn(
-                "Closing the connection from {}: it does not go on with a request that others wait for",
+                "Closing the connection from {}: its partial request has stalled and blocks other clients",
                 peer.remoteAddress());
         cut();
     }
@@ -247,7 +247,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
                 receiver.closed();
             }
         } catch (Throwable failure) {
-            LOG.warn("The pipeline failed when the connection from {} was closed", peer.remoteAddress(), failure);
+            LOG.warn("The pipeline failed while closing the connection from {}", peer.remoteAddress(), failure);
         } finally {
             round.gone(this);
         }
@@ -368,7 +368,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, InputR
     }
 
     private void pipelineFailed(Throwable failure) {
-        LOG.warn("Closing the connection from {}: the pipeline failed on it", peer.remoteAddress(), failure);
+        LOG.warn("Closing the connection from {} after a pipeline failure", peer.remoteAddress(), failure);
         closing = true;
         touch();
     }

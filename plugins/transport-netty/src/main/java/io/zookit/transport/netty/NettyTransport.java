@@ -144,11 +144,11 @@ final class NettyTransport implements Transport {
     public synchronized InetSocketAddress listenAt(InetSocketAddress address) {
         ListeningPort moving = port;
         if (closed || moving == null) {
-            throw new IllegalStateException("A transport that does not listen cannot listen elsewhere");
+            throw new IllegalStateException("Cannot change the address of a transport that is not listening");
         }
         InetSocketAddress old = moving.address();
         moving.moveTo(address);
-        LOG.info("Listening on {}, no more on {}", moving.address(), old);
+        LOG.info("Listening on {} instead of {}", moving.address(), old);
         return moving.address();
     }
 
@@ -222,7 +222,7 @@ final class NettyTransport implements Transport {
                 encryption.end(settings.closeTimeoutMillis());
             }
         } catch (InterruptedException hurry) {
-            LOG.warn("Interrupted while the transport was closing; what was not written yet may be lost");
+            LOG.warn("Interrupted while closing the transport; unsent responses may be lost");
             Thread.currentThread().interrupt();
         } finally {
             rounds.values().forEach(LoopRound::release);
@@ -235,7 +235,7 @@ final class NettyTransport implements Transport {
         // The registration task of an accepted channel reaches its event loop before this task.
         rounds.forEach((loop, round) -> loop.execute(() -> round.closeAll(busy::countDown)));
         if (!busy.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS)) {
-            LOG.warn("Some connections did not close within {} ms and are cut off", settings.closeTimeoutMillis());
+            LOG.warn("Aborting connections that did not close within {} ms", settings.closeTimeoutMillis());
         }
     }
 }

@@ -114,7 +114,8 @@ final class RecordGate extends ChannelDuplexHandler {
             } else {
                 encryption
                         .failures()
-                        .tell(to.peer().remoteAddress(), "it speaks no TLS; without it clients connect to clientPort");
+                        .tell(to.peer().remoteAddress(),
+                                "the client does not use TLS; plaintext clients must connect to clientPort");
                 to.close();
             }
         }
@@ -164,7 +165,8 @@ final class RecordGate extends ChannelDuplexHandler {
                         .failures()
                         .tell(
                                 to.peer().remoteAddress(),
-                                again ? "it has asked for a second handshake" : "it has sent what is no TLS");
+                                again ? "the client requested a second handshake"
+                                        : "the client sent data that is not TLS");
                 to.close();
                 return false;
             }

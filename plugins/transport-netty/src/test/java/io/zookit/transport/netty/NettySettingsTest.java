@@ -72,7 +72,8 @@ class NettySettingsTest {
     void aBindFailureNamesAddressReasonAndRemedy() {
         InetSocketAddress address = InetSocketAddress.createUnresolved("zoo1", 2181);
         assertEquals(
-                "Cannot listen on zoo1:2181: the host name is not known here. Correct clientPortAddress, or the resolver.",
+                "Cannot listen on zoo1:2181: the host name cannot be resolved."
+                        + " Correct clientPortAddress or the DNS configuration.",
                 BindFailure.message(address, new BindException("whatever")));
         InetSocketAddress port = new InetSocketAddress(2181);
         assertTrue(BindFailure.message(port, new BindException("Address already in use"))
@@ -80,7 +81,7 @@ class NettySettingsTest {
         assertTrue(BindFailure.message(port, new BindException("Permission denied"))
                 .contains("above 1023"));
         assertTrue(BindFailure.message(port, new BindException("Cannot assign requested address"))
-                .contains("not one of this machine's"));
+                .contains("does not belong to this machine"));
         assertTrue(BindFailure.message(port, new BindException("odd")).contains("odd. Check clientPort"));
     }
 
