@@ -251,7 +251,7 @@ final class SelectorConnection implements Connection {
     }
 
     private void pipelineFailed(Throwable failure) {
-        LOG.warn("Closing the connection from {}: the pipeline failed on it", peer.remoteAddress(), failure);
+        LOG.warn("Closing the connection from {} after a pipeline failure", peer.remoteAddress(), failure);
         closing = true;
         touch();
     }
@@ -420,7 +420,7 @@ final class SelectorConnection implements Connection {
                 receiver.closed();
             }
         } catch (RuntimeException | Error failure) {
-            LOG.warn("The pipeline failed when the connection from {} was closed", peer.remoteAddress(), failure);
+            LOG.warn("The pipeline failed while closing the connection from {}", peer.remoteAddress(), failure);
         }
     }
 }

@@ -85,7 +85,7 @@ final class SelectorLoop implements Executor {
             loop.thread.start();
             return loop;
         } catch (IOException failure) {
-            throw new TransportException("The system gives no selector to wait for connections: " + failure, failure);
+            throw new TransportException("Cannot open a selector: " + failure, failure);
         }
     }
 
@@ -111,7 +111,7 @@ final class SelectorLoop implements Executor {
             SelectionKey key = server.register(selector, SelectionKey.OP_ACCEPT);
             listening = new Listening(key, server, handler);
         } catch (IOException closed) {
-            LOG.error("No connection is accepted any more: the listening socket is closed", closed);
+            LOG.error("Cannot accept connections: the listening socket is closed", closed);
         }
     }
 
@@ -157,10 +157,11 @@ final class SelectorLoop implements Executor {
             thread.join(settings.closeTimeoutMillis() + 1000);
             if (thread.isAlive()) {
                 LOG.warn(
-                        "The transport is still at work {} ms after it was told to end", settings.closeTimeoutMillis());
+                        "The transport is still running {} ms after shutdown was requested",
+                                settings.closeTimeoutMillis());
             }
         } catch (InterruptedException hurry) {
-            LOG.warn("Interrupted while the transport was closing; what was not written yet may be lost");
+            LOG.warn("Interrupted while closing the transport; unsent responses may be lost");
             Thread.currentThread().interrupt();
         }
     }
@@ -199,8 +200,8 @@ final class SelectorLoop implements Executor {
             SelectorConnection largest =
                     Collections.max(connections, Comparator.comparingInt(SelectorConnection::keptBytes));
             LOG.warn(
-                    "Closing the connection from {}: requests that have arrived in part take more than {} bytes"
-                            + " (transport.selector.partialRequestBytes), and it has most of them",
+                    "Closing the connection from {}: partial requests exceed {} bytes"
+                            + " (transport.selector.partialRequestBytes), and this connection holds the largest share",
                     largest.peer().remoteAddress(),
                     settings.partialRequestBytes());
             largest.cut();
@@ -218,7 +219,7 @@ final class SelectorLoop implements Executor {
                 round();
             }
         } catch (IOException | RuntimeException | Error failure) {
-            LOG.error("The transport cannot go on and lets all clients go", failure);
+            LOG.error("The transport failed; closing all client connections", failure);
         } finally {
             letGo();
         }
@@ -309,7 +310,7 @@ final class SelectorLoop implements Executor {
             if (!refusalTold || now - refusalToldNanos >= REFUSAL_PAUSE_NANOS) {
                 refusalTold = true;
                 refusalToldNanos = now;
-                LOG.warn("No connection is accepted for now; there is a try each second: {}", refused.toString());
+                LOG.warn("Cannot accept connections; retrying every second: {}", refused.toString());
             }
             acceptPauses = true;
             acceptAgainNanos = now + ACCEPT_PAUSE_NANOS;

@@ -45,7 +45,7 @@ final class SelectorTransport implements Transport {
         SelectorLoop on = loop;
         InetSocketAddress before = listening;
         if (closed || on == null || before == null) {
-            throw new IllegalStateException("A transport that does not listen cannot listen elsewhere");
+            throw new IllegalStateException("Cannot change the address of a transport that is not listening");
         }
         Bound bound;
         if (overlaps(before, address)) {
@@ -88,7 +88,7 @@ final class SelectorTransport implements Transport {
                 throw failure;
             }
         } catch (IOException | UnresolvedAddressException failure) {
-            String reason = address.isUnresolved() ? "the host name is not known here" : failure.getMessage();
+            String reason = address.isUnresolved() ? "the host name cannot be resolved" : failure.getMessage();
             throw new TransportException(
                     "Cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + reason
                             + ". Correct clientPort or clientPortAddress.",
