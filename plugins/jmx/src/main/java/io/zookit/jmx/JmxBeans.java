@@ -94,7 +94,7 @@ final class JmxBeans implements MetricsExporter {
             return;
         } catch (RuntimeException failure) {
             // The next poll may succeed, and a monitoring failure must not affect the server.
-            LOG.warn("the JMX beans stay as they are", failure);
+            LOG.warn("Cannot update the JMX beans", failure);
             return;
         }
         for (String name : new ArrayList<>(registered.keySet())) {
@@ -119,7 +119,7 @@ final class JmxBeans implements MetricsExporter {
             } catch (InstanceAlreadyExistsException taken) {
                 LOG.trace("the number {} is that of another server", number);
             } catch (JMException failure) {
-                LOG.warn("no JMX bean for all metrics: {}", failure.toString());
+                LOG.warn("Cannot register the JMX bean for all metrics: {}", failure.toString());
                 return null;
             }
         }
@@ -134,7 +134,7 @@ final class JmxBeans implements MetricsExporter {
         } catch (InstanceAlreadyExistsException taken) {
             LOG.debug("no JMX bean {}: another server of this process has it", text);
         } catch (JMException failure) {
-            LOG.warn("no JMX bean {}: {}", text, failure.toString());
+            LOG.warn("Cannot register JMX bean {}: {}", text, failure.toString());
         }
     }
 
@@ -147,7 +147,7 @@ final class JmxBeans implements MetricsExporter {
         } catch (InstanceNotFoundException gone) {
             LOG.debug("the JMX bean {} was gone already", name);
         } catch (JMException failure) {
-            LOG.warn("the JMX bean {} stays: {}", name, failure.toString());
+            LOG.warn("Cannot unregister JMX bean {}: {}", name, failure.toString());
         }
     }
 
