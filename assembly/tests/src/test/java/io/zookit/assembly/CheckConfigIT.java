@@ -70,7 +70,7 @@ class CheckConfigIT {
     void anInvalidJaasFileIsFound() throws Exception {
         Path jaas = Files.writeString(directory.resolve("jaas.conf"), "Server { missing.Flag };");
         String text = check(2, List.of("java.security.auth.login.config=" + jaas));
-        assertTrue(text.contains("is no JAAS file"), text);
+        assertTrue(text.contains("is not a valid JAAS file"), text);
     }
 
     /** Opening a storage would truncate the write that the running server has in progress. */

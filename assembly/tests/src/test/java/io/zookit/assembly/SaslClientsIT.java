@@ -120,8 +120,8 @@ class SaslClientsIT {
                         KeeperException.NoAuthException.class, () -> alice.zk().getData("/mine", false, null));
 
                 Subject late = kerberos.withExpiredTicket("alice", SERVICE);
-                assertRefused(server, logins, Logins.prepared(late), "its Kerberos ticket has expired");
-                assertRefused(server, logins, Logins.prepared(stranger), "comes from another realm");
+                assertRefused(server, logins, Logins.prepared(late), "the Kerberos ticket has expired");
+                assertRefused(server, logins, Logins.prepared(stranger), "is from another realm");
 
                 try (Client plain = Client.connect(server.connectString())) {
                     assertThrows(KeeperException.SessionClosedRequireAuthException.class, () -> plain.zk()

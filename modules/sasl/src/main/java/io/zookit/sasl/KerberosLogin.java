@@ -55,12 +55,13 @@ final class KerberosLogin {
                     new Subject(),
                     callbacks -> {
                         throw new UnsupportedCallbackException(
-                                callbacks[0], "a password is asked for: the login needs a keyTab, or a ticket cache");
+                                callbacks[0],
+                                        "a password is required: configure a keyTab or a ticket cache for the login");
                     },
                     section.modules());
             context.login();
             if (context.getSubject().getPrincipals(KerberosPrincipal.class).isEmpty()) {
-                throw new LoginException("it has no Kerberos principal");
+                throw new LoginException("the login has no Kerberos principal");
             }
             return context.getSubject();
         } catch (LoginException refused) {
@@ -72,7 +73,7 @@ final class KerberosLogin {
     static LoginException failure(LoginSection section, LoginException refused) {
         String reason = refused.getMessage() == null ? String.valueOf(refused.getCause()) : refused.getMessage();
         LoginException failure = new LoginException("the login of " + section + " has failed: " + reason
-                + ". Check its keyTab and principal, and that the Kerberos server answers");
+                + ". Check keyTab and principal, and that the KDC is reachable");
         // A KDC that is located through DNS may be found once DNS is available, so treat this as an I/O error.
         failure.initCause(reason.contains("Cannot locate KDC") ? new IOException(reason, refused) : refused);
         return failure;
@@ -90,9 +91,9 @@ final class KerberosLogin {
             triedMillis = now;
             try {
                 subject = login(section);
-                LOG.info("a new Kerberos ticket for {}", principal());
+                LOG.info("Obtained a new Kerberos ticket for {}", principal());
             } catch (LoginException refused) {
-                LOG.warn("no new Kerberos ticket, so the old one is used: {}", refused.getMessage());
+                LOG.warn("Cannot obtain a new Kerberos ticket; using the old ticket: {}", refused.getMessage());
             }
         }
         return subject;

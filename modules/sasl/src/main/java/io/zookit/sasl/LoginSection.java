@@ -123,7 +123,7 @@ public final class LoginSection {
                 Matcher matcher = LINE.matcher(String.valueOf(cause.getMessage()));
                 line = matcher.find() ? " near line " + matcher.group(1) : line;
             }
-            throw new LoginException(place + " is no JAAS file" + line);
+            throw new LoginException(place + " is not a valid JAAS file" + line);
         }
     }
 

@@ -78,7 +78,7 @@ public final class SaslAcceptor {
         KerberosLogin kerberos = login;
         Answers answers = new Answers(users);
         if (kerberos == null && first.length > 0) {
-            throw new SaslException("it begins as Kerberos does, and this server has users with passwords alone");
+            throw new SaslException("the peer started a Kerberos login, but this server accepts only DIGEST-MD5");
         }
         if (kerberos == null || (first.length == 0 && !users.isEmpty())) {
             return new SaslExchange(server(DIGEST, protocol, serverName, answers), answers, null);
@@ -89,7 +89,7 @@ public final class SaslAcceptor {
             PrivilegedExceptionAction<SaslServer> make = () -> server(KERBEROS, principal[0], principal[1], answers);
             return new SaslExchange(Subject.doAs(subject, make), answers, subject);
         } catch (PrivilegedActionException failure) {
-            throw new SaslException("GSSAPI cannot begin", failure.getException());
+            throw new SaslException("cannot initialize GSSAPI", failure.getException());
         }
     }
 

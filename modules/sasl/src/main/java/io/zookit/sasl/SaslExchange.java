@@ -52,7 +52,7 @@ public final class SaslExchange {
     /** Returns the authenticated user name, or the principal with its realm. The exchange must be complete. */
     public String name() {
         if (!isComplete()) {
-            throw new IllegalStateException("nothing is proved yet");
+            throw new IllegalStateException("authentication is not complete");
         }
         return answers.proved();
     }

@@ -40,20 +40,20 @@ public final class SaslFailure {
     /** Recognizes known causes by the JDK's message text, the only indication available. Empty if none matches. */
     private static String byWords(String all) {
         if (all.contains("ticket expired")) {
-            return "its Kerberos ticket has expired; it has to log in again";
+            return "the Kerberos ticket has expired; a new login is required";
         }
         if (all.contains("clock skew")) {
-            return "the clocks of both sides differ by more than Kerberos allows";
+            return "the clock skew between the two hosts exceeds the Kerberos limit";
         }
         if (Stream.of("cannot find key", "checksum failed", "integrity check").anyMatch(all::contains)) {
-            return "its Kerberos ticket is not for a key of this server: it comes from another realm, or the keytab is older than the"
-                    + " key";
+            return "the Kerberos ticket matches no key of this server: the ticket is from another realm, or the"
+                    + " keytab is outdated";
         }
         if (all.contains("mismatched response")) {
             return "there is no such user, or the password is wrong";
         }
         if (all.contains("server not found in kerberos database")) {
-            return "the Kerberos server does not know the other side's principal";
+            return "the peer's principal is not in the Kerberos database";
         }
         return "";
     }

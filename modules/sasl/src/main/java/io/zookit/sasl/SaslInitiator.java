@@ -88,7 +88,7 @@ public final class SaslInitiator {
                     () -> client("GSSAPI", kerberos.principal(), parts[0], name, callbacks -> {});
             return new Running(Subject.doAs(subject, make), subject);
         } catch (PrivilegedActionException failure) {
-            throw new SaslException("GSSAPI cannot begin", failure.getException());
+            throw new SaslException("cannot initialize GSSAPI", failure.getException());
         }
     }
 

@@ -232,7 +232,7 @@ class SaslTest {
         assertTrue(missing.getMessage().contains("there is no file " + file), missing.getMessage());
         Files.writeString(file, "A {\n  some.Module required password=secret\" other;\n};\n");
         LoginException damaged = assertThrows(LoginException.class, () -> LoginSection.read("A", file.toString()));
-        assertTrue(damaged.getMessage().startsWith(file + " is no JAAS file"), damaged.getMessage());
+        assertTrue(damaged.getMessage().startsWith(file + " is not a valid JAAS file"), damaged.getMessage());
         assertFalse(damaged.getMessage().contains("secret"), damaged.getMessage());
     }
 }
