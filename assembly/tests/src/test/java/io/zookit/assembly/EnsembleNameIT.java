@@ -25,7 +25,7 @@ class EnsembleNameIT {
             right.zk().create("/order", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             wrong.zk().addAuthInfo("ensemble", Client.bytes("payments"));
             wrong.await(KeeperState.Disconnected);
-            server.process().awaitLine("denied by scheme ensemble: it looks for another ensemble than orders");
+            server.process().awaitLine("denied by scheme ensemble: the client expects an ensemble other than orders");
             assertTrue(wrong.zk().getState().isAlive());
         }
     }

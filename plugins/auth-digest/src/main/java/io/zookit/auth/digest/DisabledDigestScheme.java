@@ -17,7 +17,7 @@ final class DisabledDigestScheme implements AuthScheme {
 
     @Override
     public AuthExchange begin(PeerFacts peer) {
-        return credentials -> new AuthStep.Denied("the scheme digest is switched off (auth.digest.enabled)");
+        return credentials -> new AuthStep.Denied("the digest scheme is disabled (auth.digest.enabled)");
     }
 
     @Override

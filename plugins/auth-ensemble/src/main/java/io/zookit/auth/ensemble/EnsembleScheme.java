@@ -75,8 +75,8 @@ final class EnsembleScheme implements AuthScheme {
             String wanted = new String(credentials, StandardCharsets.UTF_8);
             if (!wanted.isEmpty() && !names.isEmpty() && !names.contains(wanted)) {
                 wrong.increment();
-                return new AuthStep.Denied("it looks for another ensemble than " + String.join(", ", names)
-                        + "; correct its connect string, or ensembleAuthName");
+                return new AuthStep.Denied("the client expects an ensemble other than " + String.join(", ", names)
+                        + "; correct the client's connect string or ensembleAuthName");
             }
             (wanted.isEmpty() || names.isEmpty() ? unchecked : right).increment();
             return new AuthStep.Identities(List.of());

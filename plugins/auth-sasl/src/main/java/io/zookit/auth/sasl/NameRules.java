@@ -49,7 +49,7 @@ final class NameRules {
             }
             Matcher form = begin(FORM, rest);
             if (form == null) {
-                throw new IllegalArgumentException("no rule begins at \"" + rest + "\"");
+                throw new IllegalArgumentException("invalid rule at \"" + rest + "\"");
             }
             rest = rest.substring(form.end());
             Matcher filter = begin(FILTER, rest);
@@ -71,7 +71,7 @@ final class NameRules {
         int count = Integer.parseInt(form.group(1));
         String shape = form.group(2);
         if (COMPONENT.matcher(shape).results().anyMatch(part -> Integer.parseInt(part.group(1)) > count)) {
-            throw new IllegalArgumentException("\"" + shape + "\" asks for more than " + count + " components");
+            throw new IllegalArgumentException("\"" + shape + "\" refers to more than " + count + " components");
         }
         try {
             Pattern fits = filter == null ? null : Pattern.compile(filter.group(1));
@@ -98,7 +98,7 @@ final class NameRules {
                 return Optional.of(user);
             };
         } catch (PatternSyntaxException wrong) {
-            throw new IllegalArgumentException("no regular expression: " + wrong.getDescription(), wrong);
+            throw new IllegalArgumentException("invalid regular expression: " + wrong.getDescription(), wrong);
         }
     }
 
@@ -108,7 +108,8 @@ final class NameRules {
             // The empty alternative always matches, and the pattern still defines all groups.
             var unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
         } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
-            throw new IllegalArgumentException("\"" + to + "\" replaces nothing: " + wrong.getMessage(), wrong);
+            throw new IllegalArgumentException("\"" + to + "\" is not a valid replacement: " + wrong.getMessage(),
+                    wrong);
         }
     }
 

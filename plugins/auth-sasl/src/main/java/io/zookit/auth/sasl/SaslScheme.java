@@ -59,10 +59,10 @@ final class SaslScheme implements AuthScheme, Lifecycle {
             Optional<LoginSection> section = LoginSection.read(settings.section(), settings.file());
             if (section.isEmpty()) {
                 LOG.info(
-                        "no client can log in by SASL: there is no section {} in {}",
+                        "SASL client authentication is disabled: there is no section {} in {}",
                         settings.section(),
                         settings.file().isEmpty()
-                                ? "a JAAS file. Name the file with java.security.auth.login.config"
+                                ? "a JAAS file. Specify the file with java.security.auth.login.config"
                                 : settings.file());
                 return;
             }
@@ -71,7 +71,7 @@ final class SaslScheme implements AuthScheme, Lifecycle {
                     : Map.of(Identities.SUPERUSER, settings.superPassword());
             SaslAcceptor opened = SaslAcceptor.open(section.get(), more, PROTOCOL, SERVER_NAME, clock);
             acceptor = opened;
-            LOG.info("clients can log in by SASL: {}", opened.text());
+            LOG.info("SASL client authentication is enabled: {}", opened.text());
         } catch (LoginException refused) {
             SettingException failure = written.invalid(SaslSettings.FILE.name(), String.valueOf(refused.getMessage()));
             failure.initCause(refused);
@@ -144,7 +144,8 @@ final class SaslScheme implements AuthScheme, Lifecycle {
 
         private AuthStep failed(String reason) {
             if (settings.keepsFailed()) {
-                LOG.warn("a client whose login has failed keeps its connection (allowSaslFailedClients): {}", reason);
+                LOG.warn("SASL authentication failed; keeping the connection open (allowSaslFailedClients): {}",
+                        reason);
                 return new AuthStep.Identities(List.of());
             }
             return new AuthStep.Denied(reason);

@@ -68,7 +68,8 @@ record SaslSettings(
         if (realm.isEmpty() && settings.flag(REQUIRE_KERBEROS.name())) {
             throw settings.invalid(
                     REQUIRE_KERBEROS.name(),
-                    "there is no default realm. Name a krb5.conf with -Djava.security.krb5.conf=<file>, or remove this line");
+                    "there is no default realm. Specify a krb5.conf with -Djava.security.krb5.conf=<file>, or remove"
+                            + " this line");
         }
         try {
             return new SaslSettings(

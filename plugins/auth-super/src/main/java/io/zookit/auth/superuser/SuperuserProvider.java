@@ -102,7 +102,7 @@ public final class SuperuserProvider implements IdentityGrantProvider {
             // Probably a plaintext password instead of its hash. It would never match and is exposed in the file.
             throw settings.invalid(
                     SUPER_DIGEST.name(),
-                    "expected user:hash, the hash of user:password in base64 as it stands in an ACL");
+                    "expected user:hash, where hash is the Base64 digest of user:password, as in an ACL");
         }
         return new DigestSuperuser(superDigest);
     }

@@ -21,7 +21,7 @@ final class WorldScheme implements AuthScheme {
 
     @Override
     public AuthExchange begin(PeerFacts peer) {
-        return credentials -> new AuthStep.Denied("the scheme world has nothing to prove");
+        return credentials -> new AuthStep.Denied("the world scheme does not support authentication");
     }
 
     @Override
