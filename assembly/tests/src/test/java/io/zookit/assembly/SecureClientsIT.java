@@ -94,10 +94,10 @@ class SecureClientsIT {
         X509Bundle stranger = elsewhere.issue("stranger");
         try (Server server = Server.startForTls(
                 distribution, directory.resolve("server"), keys.linesForStores(keys.issue("server")))) {
-            assertRefused(server, keys.client(), "the client has shown no certificate of an authority");
-            assertRefused(server, keys.client(stranger), "the client's certificate comes from no authority");
+            assertRefused(server, keys.client(), "the client presented no certificate from a CA");
+            assertRefused(server, keys.client(stranger), "the client's certificate is not signed by a CA");
             assertRefused(server, keys.client(keys.issueExpired("late")), "the client's certificate is not valid now");
-            assertRefused(server, elsewhere.client(), "the client has refused this server's certificate");
+            assertRefused(server, elsewhere.client(), "the client rejected this server's certificate");
             String log = server.process().text();
             assertFalse(log.contains("changeit"), log);
         }
@@ -187,12 +187,12 @@ class SecureClientsIT {
             Path second = keys.secret("second", keys.issue("second"));
             Files.createSymbolicLink(directory.resolve("next"), second);
             Files.move(directory.resolve("next"), mounted, StandardCopyOption.ATOMIC_MOVE);
-            server.process().awaitLine("New connections have the certificate of CN=second");
+            server.process().awaitLine("new connections use the certificate of CN=second");
             try (Client after = connect(server, keys.client(keys.issue("client")))) {
                 assertEquals("a", text(after.zk().getData("/a", false, null)));
             }
             Files.writeString(second.resolve("tls.key"), keys.issue("other").getPrivateKeyPEM());
-            server.process().awaitLine("CN=second, .* stays: .*do not belong together");
+            server.process().awaitLine("still using .*CN=second, .*: .*do not belong together");
             assertEquals("a", text(before.zk().getData("/a", false, null)));
             assertEquals(List.of(), before.arrivedNodeEvents());
             assertTrue(before.zk().getState().isConnected());

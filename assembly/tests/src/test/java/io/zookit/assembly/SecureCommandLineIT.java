@@ -87,7 +87,7 @@ class SecureCommandLineIT {
                     own.toString(), new Keys(directory.resolve("elsewhere")).secret("app", keys.issue("app")) + "");
             assertContains(
                     run(1, stranger, "zkCli.sh", "-timeout", "2000", "-server", server.connectString(), "ls", "/"),
-                    "the server's certificate comes from no authority in zookeeper.ssl.trustStore.location");
+                    "the server's certificate is not signed by a CA in zookeeper.ssl.trustStore.location");
         }
     }
 

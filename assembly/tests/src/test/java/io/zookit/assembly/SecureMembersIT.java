@@ -122,7 +122,7 @@ class SecureMembersIT {
             throws Exception {
         mount(mounted, secret);
         for (Member member : ensemble.members()) {
-            member.process().awaitLine("New connections have the certificate of CN=" + name);
+            member.process().awaitLine("new connections use the certificate of CN=" + name);
         }
         ledger.awaitMore(100, ensemble);
         // New links, with the new certificates.
@@ -179,11 +179,11 @@ class SecureMembersIT {
             ensemble.start(2, files);
             ensemble.awaitAll();
             ensemble.start(3, keys.linesForMembers(elsewhere));
-            String found = "comes from no authority in ssl.quorum.trustStore.location";
+            String found = "is not signed by a CA in ssl.quorum.trustStore.location";
             Waiting.until(
                     () -> ensemble.text().contains(found)
                             || ensemble.text()
-                                    .contains("has shown no certificate of an authority in ssl.quorum.trustStore"),
+                                    .contains("presented no certificate from a CA in ssl.quorum.trustStore"),
                     () -> "a member says why\n" + ensemble.text());
         }
     }

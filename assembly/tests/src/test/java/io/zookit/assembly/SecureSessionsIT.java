@@ -102,7 +102,7 @@ class SecureSessionsIT {
         mount(mounted, secret);
         String name = renewed.getCertificate().getSubjectX500Principal().getName();
         for (Member member : ensemble.members()) {
-            member.process().awaitLine("New connections have the certificate of " + name);
+            member.process().awaitLine("new connections use the certificate of " + name);
         }
         for (Member member : ensemble.members()) {
             clients.awaitMore(50, ensemble);

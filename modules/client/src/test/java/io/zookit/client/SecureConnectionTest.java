@@ -99,12 +99,12 @@ class SecureConnectionTest {
                 directory.resolve("others.crt"), authority("elsewhere").getCertificatePEM());
         try (LoopbackServer server = server("127.0.0.1", answer(new byte[0]))) {
             assertEquals(
-                    "the server's certificate comes from no authority in zookeeper.ssl.trustStore.location",
+                    "the server's certificate is not signed by a CA in zookeeper.ssl.trustStore.location",
                     failure(server.address(), properties(others)));
         }
         try (LoopbackServer server = server("127.0.0.7", answer(new byte[0]))) {
             assertEquals(
-                    "the server's certificate is not for the host it is at; see zookeeper.ssl.hostnameVerification",
+                    "the server's certificate does not match its host; see zookeeper.ssl.hostnameVerification",
                     failure(server.address(), properties(trusted)));
         }
     }

@@ -131,7 +131,7 @@ public final class ClientTls {
             }
         } catch (StoreException unusable) {
             // Related files are often updated one after another, so the next connection checks again.
-            LOG.warn("The changed files for TLS are not used yet: {}", unusable.text());
+            LOG.warn("Cannot load the changed TLS files; retrying at the next connection: {}", unusable.text());
         }
         return context;
     }

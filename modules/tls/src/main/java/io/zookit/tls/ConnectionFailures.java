@@ -65,7 +65,7 @@ public final class ConnectionFailures {
      * @return whether a warning was logged
      */
     public boolean tellOfPort(SocketAddress port, String reason) {
-        return tellOf("No connection is taken at " + port, reason);
+        return tellOf("Cannot accept connections at " + port, reason);
     }
 
     /** Makes text from a peer, such as a name in its certificate, safe for the log: one line of limited length. */
@@ -85,7 +85,7 @@ public final class ConnectionFailures {
             LOG.debug("{}: {}", what, reason);
             return false;
         }
-        String more = untold == 0 ? "" : " (and " + untold + " others since the last such line)";
+        String more = untold == 0 ? "" : " (and " + untold + " others since the last such message)";
         LOG.warn("{}: {}{}", what, reason, more);
         if (told.isEmpty()) {
             firstNanos = now;

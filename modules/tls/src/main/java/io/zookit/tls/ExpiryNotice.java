@@ -33,9 +33,9 @@ final class ExpiryNotice {
         return Optional.of(
                 now.isAfter(end)
                         ? whose + " has expired, " + end
-                                + ": clients refuse this server. Replace it; no restart is needed."
-                        : whose + " ends in " + left(Duration.between(now, end)) + ", " + end
-                                + ". Replace it; no restart is needed.");
+                                + ": clients reject this server. Replace the certificate; no restart is needed."
+                        : whose + " expires in " + left(Duration.between(now, end)) + ", " + end
+                                + ". Replace the certificate; no restart is needed.");
     }
 
     private static String left(Duration time) {

@@ -60,10 +60,10 @@ public final class HandshakeFailure {
         for (Throwable cause : causes) {
             if (cause instanceof OtherNameException name) {
                 return other + "'s certificate is for " + name.found() + ", and not for " + name.expected()
-                        + "; issue one with that name, or correct the server lines";
+                        + "; issue a certificate with that name, or correct the server lines";
             }
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return other + "'s certificate is not valid now (" + cause.getMessage() + "); renew it";
+                return other + "'s certificate is not valid now (" + cause.getMessage() + "); renew the certificate";
             }
             if (cause instanceof CertPathValidatorException path
                     && path.getReason() == CertPathValidatorException.BasicReason.REVOKED) {
@@ -81,29 +81,29 @@ public final class HandshakeFailure {
     /** Recognizes known causes by the JDK's message text, the only indication available. */
     private static String byWords(String all, String other, String own, String prefix) {
         if (all.contains("empty client certificate chain")) {
-            return other + " has shown no certificate of an authority in " + prefix
-                    + "trustStore.location; give it one, or write " + prefix + "clientAuth=want";
+            return other + " presented no certificate from a CA in " + prefix
+                    + "trustStore.location; configure one, or set " + prefix + "clientAuth=want";
         }
         if (Stream.of("unable to find valid certification path", "path does not chain", "signature does not match")
                 .anyMatch(all::contains)) {
-            return other + "'s certificate comes from no authority in " + prefix + "trustStore.location";
+            return other + "'s certificate is not signed by a CA in " + prefix + "trustStore.location";
         }
         if (all.contains("extended key usage") || all.contains("extendedkeyusage")) {
             return other
-                    + "'s certificate is not for this use; issue one without extendedKeyUsage, or with serverAuth and"
-                    + " clientAuth";
+                    + "'s certificate has the wrong key usage; issue one without extendedKeyUsage, or with serverAuth"
+                    + " and clientAuth";
         }
         if (all.contains("revocation status")) {
-            return "it cannot be found out whether " + other + "'s certificate was revoked";
+            return "cannot determine whether " + other + "'s certificate was revoked";
         }
         if (Stream.of("no subject alternative", "no name matching").anyMatch(all::contains)) {
-            return other + "'s certificate is not for the host it is at; see " + prefix + "hostnameVerification";
+            return other + "'s certificate does not match its host; see " + prefix + "hostnameVerification";
         }
         if (own.equals(CLIENT)
                 && Stream.of("alert: bad_certificate", "alert: certificate_required")
                         .anyMatch(all::contains)) {
-            return "the server wants a certificate of an authority that it knows; see " + prefix
-                    + "keyStore.location, and the log there";
+            return "the server requires a certificate from a trusted CA; see " + prefix
+                    + "keyStore.location and the server's log";
         }
         if (all.contains("alert: protocol_version")) {
             return other + " accepts none of the TLS versions that " + own + " offers; enable a common version with "
@@ -115,10 +115,10 @@ public final class HandshakeFailure {
                     + "enabledProtocols=TLSv1.3,TLSv1.2";
         }
         if (all.contains("received fatal alert")) {
-            return other + " has refused " + own + "'s certificate or its terms; see the log there";
+            return other + " rejected " + own + "'s certificate or TLS parameters; see the peer's log";
         }
         if (all.contains("no cipher suites in common")) {
-            return other + " has no cipher suite that is accepted here; see " + prefix + "ciphersuites";
+            return other + " offers no enabled cipher suite; see " + prefix + "ciphersuites";
         }
         if (Stream.of(
                         "unrecognized ssl message",
@@ -127,7 +127,7 @@ public final class HandshakeFailure {
                         "connection reset",
                         "broken pipe")
                 .anyMatch(all::contains)) {
-            return other + " has ended the handshake: it speaks no TLS, or its log says why";
+            return other + " ended the handshake; check that the peer uses TLS, and see the peer's log";
         }
         return "the handshake has failed";
     }

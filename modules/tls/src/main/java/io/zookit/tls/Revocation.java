@@ -57,7 +57,7 @@ record Revocation(boolean lists, boolean online) {
         if (revocation.isAsked() && !hasAuthorities) {
             throw settings.invalid(
                     revocation.lists ? LISTS : ONLINE,
-                    "needs the authorities' certificates. Write " + prefix + "trustStore.location=<file>");
+                    "requires CA certificates. Set " + prefix + "trustStore.location=<file>");
         }
         return revocation;
     }

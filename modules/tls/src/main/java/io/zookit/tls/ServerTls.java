@@ -150,7 +150,7 @@ public final class ServerTls {
         StoreSettings keys = StoreSettings.read(KEYS, prefix, settings)
                 .orElseThrow(() -> settings.invalid(
                         KEYS + ".location",
-                        "a port for TLS needs it. Write " + prefix
+                        "required for a TLS port. Set " + prefix
                                 + "keyStore.location=<file with the server's key and certificate>"));
         Optional<StoreSettings> authorities = StoreSettings.read(AUTHORITIES, prefix, settings);
         Revocation revocation = Revocation.read(settings, prefix, authorities.isPresent());
@@ -185,8 +185,8 @@ public final class ServerTls {
                 rules.clientAuth().name().toLowerCase(Locale.ROOT));
         if (!hasAuthorities && rules.clientAuth() != ClientAuth.NONE) {
             LOG.warn(
-                    "{}trustStore.location is not set: clients are trusted whose certificates come from any authority that Java trusts."
-                            + " Name the file with your own authority, or write {}clientAuth=none",
+                    "{}trustStore.location is not set: client certificates from any CA that Java trusts are accepted."
+                            + " Set the key to the file with your own CA, or set {}clientAuth=none",
                     prefix,
                     prefix);
         }
@@ -279,18 +279,19 @@ public final class ServerTls {
     private void take(ServerContext next, StoreSettings keys) throws StoreException {
         long now = clock.wallMillis();
         if (!next.isValidAt(now) && current.isValidAt(now)) {
-            throw keys.wrongLocation(next.text() + ", is not valid now. Put a valid one into " + keys.location() + ".");
+            throw keys.wrongLocation(next.text() + ", is not valid now. Put a valid certificate into "
+                    + keys.location() + ".");
         }
         current = next;
         expiry.begin();
-        LOG.info("New connections have {}", next.text());
+        LOG.info("Reloaded the TLS files; new connections use {}", next.text());
     }
 
     private void keepOld(byte[] digest, StoreException unusable) {
         boolean again = Arrays.equals(digest, doubted);
         if (again && !told) {
             told = true;
-            LOG.error("The changed files for TLS are not used, and {} stays: {}", current.text(), unusable.text());
+            LOG.error("Cannot load the changed TLS files; still using {}: {}", current.text(), unusable.text());
         } else if (!again) {
             told = false;
         }

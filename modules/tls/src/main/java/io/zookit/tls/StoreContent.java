@@ -106,7 +106,7 @@ record StoreContent(
             return "there is no file " + file + ". Correct the path.";
         }
         return unreadable instanceof AccessDeniedException
-                ? "the server's user may not read " + file + ". Give it the right to."
+                ? "the server's user may not read " + file + ". Grant read permission."
                 : file + " cannot be read (" + unreadable + ").";
     }
 

@@ -35,13 +35,13 @@ final class SuppliedContext {
                     && supplier.get() instanceof SSLContext context) {
                 return context;
             }
-            throw settings.invalid(SETTING, "the class has to be a java.util.function.Supplier of an SSLContext");
+            throw settings.invalid(SETTING, "the class must be a java.util.function.Supplier of an SSLContext");
         } catch (ClassNotFoundException missing) {
-            throw settings.invalid(SETTING, "there is no such class. Put its jar into lib/, or into CLASSPATH");
+            throw settings.invalid(SETTING, "class not found. Add the jar to lib/ or to CLASSPATH");
         } catch (InvocationTargetException failed) {
-            throw settings.invalid(SETTING, "the class fails: " + failed.getCause());
+            throw settings.invalid(SETTING, "the class threw an exception: " + failed.getCause());
         } catch (ReflectiveOperationException closed) {
-            throw settings.invalid(SETTING, "the class has to be public, with a public constructor without parameters");
+            throw settings.invalid(SETTING, "the class must be public and have a public no-argument constructor");
         }
     }
 }

@@ -145,15 +145,16 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
         List<String> unknown = new ArrayList<>(asked);
         unknown.removeAll(known);
         if (!unknown.isEmpty()) {
-            throw settings.invalid(CIPHER_SUITES, "this Java runtime does not know " + String.join(", ", unknown));
+            throw settings.invalid(CIPHER_SUITES, "this Java runtime does not support " + String.join(", ", unknown));
         }
         boolean some = asked.stream().anyMatch(suite -> protocols.stream()
                 .anyMatch(protocol -> protocol.equals(NEWEST) != suite.contains(BEFORE_NEWEST)));
         if (!some) {
             throw settings.invalid(
                     CIPHER_SUITES,
-                    "none of them is for " + String.join(", ", protocols)
-                            + ", so that no client could connect. Add one, or change " + prefix + "enabledProtocols");
+                    "none of the cipher suites works with " + String.join(", ", protocols)
+                            + ", so no client could connect. Add a matching cipher suite, or change " + prefix
+                                    + "enabledProtocols");
         }
         return asked;
     }

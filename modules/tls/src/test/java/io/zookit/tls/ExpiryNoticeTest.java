@@ -31,7 +31,7 @@ class ExpiryNoticeTest {
     void aTenthOfALifeBeforeTheEndAndThenDaily() throws Exception {
         X509Certificate certificate = lasting(Duration.ofDays(90));
         assertEquals(Optional.empty(), after(Duration.ofDays(80), certificate));
-        assertTrue(after(Duration.ofDays(82), certificate).orElseThrow().contains("CN=server ends in 8 days"));
+        assertTrue(after(Duration.ofDays(82), certificate).orElseThrow().contains("CN=server expires in 8 days"));
         assertEquals(Optional.empty(), after(Duration.ofDays(82).plusHours(23), certificate));
         assertTrue(after(Duration.ofDays(83), certificate).isPresent());
         assertTrue(after(Duration.ofDays(91), certificate).orElseThrow().contains("has expired"));
@@ -45,6 +45,6 @@ class ExpiryNoticeTest {
         notice.begin();
         X509Certificate day = lasting(Duration.ofDays(1));
         assertEquals(Optional.empty(), after(Duration.ofHours(21), day));
-        assertTrue(after(Duration.ofHours(22), day).orElseThrow().contains("ends in 2 hours"));
+        assertTrue(after(Duration.ofHours(22), day).orElseThrow().contains("expires in 2 hours"));
     }
 }

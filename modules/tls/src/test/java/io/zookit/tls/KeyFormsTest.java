@@ -180,7 +180,7 @@ class KeyFormsTest {
         String old = "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----\n";
         assertTrue(refusal("keyStore.location", file("old.pem", server.getCertificatePEM(), old))
                 .contains("openssl pkcs8 -topk8"));
-        assertTrue(refusal().contains("ssl.keyStore.location: a port for TLS needs it"));
+        assertTrue(refusal().contains("ssl.keyStore.location: required for a TLS port"));
     }
 
     @Test

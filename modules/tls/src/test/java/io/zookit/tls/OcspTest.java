@@ -41,7 +41,7 @@ class OcspTest {
         }
         SSLException unknown = assertThrows(SSLException.class, () -> connect(server, authority, silent));
         assertEquals(
-                "it cannot be found out whether the client's certificate was revoked",
+                "cannot determine whether the client's certificate was revoked",
                 HandshakeFailure.reason(unknown).replaceFirst(" \\(.*", ""));
     }
 

@@ -184,9 +184,9 @@ class PeerTlsTest {
                 KeyFiles.builder().subject("CN=zk1").addSanDnsName("zk1").buildIssuedBy(elsewhere);
         String refused = exchange(member(forged), "zk2", member(named("zk2")), "zk1");
         assertTrue(
-                refused.contains("comes from no authority in ssl.quorum.trustStore.location")
+                refused.contains("is not signed by a CA in ssl.quorum.trustStore.location")
                         || refused.contains(
-                                "has shown no certificate of an authority in ssl.quorum.trustStore.location"),
+                                "presented no certificate from a CA in ssl.quorum.trustStore.location"),
                 refused);
     }
 

@@ -78,11 +78,11 @@ class ServerTlsTest {
     void byDefaultEveryClientNeedsATrustedCertificate() throws Exception {
         ServerTls tls = open();
         assertEquals(1, certificatesOf(KeyFiles.issued("client", authority), tls));
-        assertRefused("the client has shown no certificate of an authority", null, tls);
+        assertRefused("the client presented no certificate from a CA", null, tls);
         X509Bundle stranger = KeyFiles.issued("stranger", KeyFiles.authority("elsewhere"));
-        assertRefused("the client has shown no certificate of an authority", stranger, tls);
+        assertRefused("the client presented no certificate from a CA", stranger, tls);
         X509Bundle namesake = KeyFiles.issued("stranger", KeyFiles.authority("authority"));
-        assertRefused("the client's certificate comes from no authority", namesake, tls);
+        assertRefused("the client's certificate is not signed by a CA", namesake, tls);
         assertRefused("the client's certificate is not valid now", KeyFiles.expired("old", authority), tls);
     }
 

@@ -33,9 +33,9 @@ class SuppliedContextTest {
 
     @Test
     void whatIsWrongWithAClassIsSaid() {
-        assertRefused("com.example.Missing", "there is no such class. Put its jar into lib/, or into CLASSPATH");
-        assertRefused("java.lang.String", "the class has to be a java.util.function.Supplier of an SSLContext");
-        assertRefused("java.lang.Math", "the class has to be public, with a public constructor without parameters");
+        assertRefused("com.example.Missing", "class not found. Add the jar to lib/ or to CLASSPATH");
+        assertRefused("java.lang.String", "the class must be a java.util.function.Supplier of an SSLContext");
+        assertRefused("java.lang.Math", "the class must be public and have a public no-argument constructor");
     }
 
     private static void assertRefused(String className, String reason) {
