@@ -1,4 +1,4 @@
-/** Contract tests that plugin authors extend: one abstract class for each kind of plugin. */
+/** Contract tests: abstract classes that plugin authors extend to verify their plugins against the SPI. */
 module io.zookit.tck {
     requires transitive io.zookit.disk;
     requires transitive io.zookit.spi;

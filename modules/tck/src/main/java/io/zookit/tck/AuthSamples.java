@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Ids and credentials that are sent by mistake: edges, and small changes of good ones. The same seed gives the same samples. */
+/**
+ * Generates malformed ids and credentials: edge cases and small mutations of valid ones. The same seed produces the
+ * same samples.
+ */
 final class AuthSamples {
     private static final int CHANGES_OF_EACH = 200;
     private static final int LONG_CHARACTERS = 64 * 1024;
@@ -18,7 +21,7 @@ final class AuthSamples {
         random = new SplittableRandom(seed);
     }
 
-    /** Texts in the place of an id. */
+    /** Returns strings to try as ids. */
     List<String> ids(List<String> good) {
         List<String> ids =
                 new ArrayList<>(List.of("", " ", "/", "//", ":", "::", ":::", ".", "...", "=", "%", "\0", "-1"));
@@ -33,7 +36,7 @@ final class AuthSamples {
         return ids;
     }
 
-    /** Bytes in the place of credentials. */
+    /** Returns byte arrays to try as credentials. */
     List<byte[]> credentials(List<byte[]> good) {
         List<byte[]> all = new ArrayList<>(
                 List.of(new byte[0], new byte[1], new byte[] {-1, -64, -128}, ":".getBytes(StandardCharsets.US_ASCII)));
@@ -49,7 +52,7 @@ final class AuthSamples {
         return all;
     }
 
-    /** One to three characters removed, inserted or replaced. */
+    /** Removes, inserts or replaces one to three characters. */
     private String changed(String id) {
         StringBuilder changed = new StringBuilder(id);
         for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
@@ -61,7 +64,7 @@ final class AuthSamples {
         return changed.toString();
     }
 
-    /** Credentials as a test's message may show them: these are samples, not secrets. */
+    /** Formats credentials for a failure message. They are samples, not secrets. */
     static String shown(byte[] credentials) {
         return new String(credentials, StandardCharsets.UTF_8);
     }

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What every {@link AuthScheme} does: the same answer for the same question, no exception, and no word about a secret. */
+/**
+ * Contract test for an {@link AuthScheme}: results are deterministic, no input causes an exception, and no message
+ * reveals a secret.
+ */
 public abstract class AuthSchemeContract {
     @RegisterExtension
     static final BoundedRules RULES = BoundedRules.within(Duration.ofMinutes(1));
@@ -44,19 +47,19 @@ public abstract class AuthSchemeContract {
     private static final int THREADS = 4;
     private static final int ROUNDS = 50;
     private static final int WAIT_SECONDS = 60;
-    /** The shortest credentials that cannot stand in a sentence by chance. */
+    /** The minimum length of credentials that are unlikely to appear in a message by chance. */
     private static final int TELLING_BYTES = 4;
 
     private final LivingPlugins living = new LivingPlugins();
     private @Nullable AuthSchemeFixture current;
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected AuthSchemeContract() {}
 
     /**
-     * The scheme under test, and what it is expected to do.
+     * Creates the fixture that describes the scheme under test and its expected behavior.
      *
-     * @throws Exception when that fails; the test fails
+     * @throws Exception if the fixture cannot be created, which fails the test
      */
     protected abstract AuthSchemeFixture newFixture() throws Exception;
 
@@ -170,7 +173,7 @@ public abstract class AuthSchemeContract {
         }
     }
 
-    /** The server asks for the name before it starts a scheme, and closes also what it has not started. */
+    /** The server reads the name before it starts a scheme, and also closes schemes that it never started. */
     @Test
     void aLifeBeginsWithTheStartAndEndsWithTheClose() throws Exception {
         AuthSchemeFixture fixture = fixture();
@@ -301,7 +304,7 @@ public abstract class AuthSchemeContract {
         }
     }
 
-    /** Everything the scheme says about the samples, in a fixed order. */
+    /** Collects all results of the scheme for the samples, in a fixed order. */
     private List<Object> answers(AuthScheme scheme) throws UnknownHostException {
         List<Object> answers = new ArrayList<>(List.of(scheme.scheme(), scheme.expandsAuth()));
         for (PeerFacts peer : peers()) {
@@ -320,7 +323,9 @@ public abstract class AuthSchemeContract {
         return answers;
     }
 
-    /** How long an identity lasts is a question, and two questions are never equal. */
+    /**
+     * Reduces a step to a comparable value. The lifetime of an identity is a callback, which has no useful equality.
+     */
     private static Object comparable(AuthStep step) {
         return step instanceof AuthStep.Identities proved ? proved.ids() : step;
     }
@@ -345,7 +350,7 @@ public abstract class AuthSchemeContract {
         return identities;
     }
 
-    /** Clients of all families; the last one is of a transport without addresses. */
+    /** Returns clients of all address families. The last one uses a transport without addresses. */
     private List<PeerFacts> peers() throws UnknownHostException {
         PeerFacts peer = fixture().peer();
         List<PeerFacts> peers = new ArrayList<>(List.of(peer));

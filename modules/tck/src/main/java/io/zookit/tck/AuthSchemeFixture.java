@@ -10,78 +10,78 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An authentication scheme under test, and what its author says it does. The schemes a contract can judge by themselves decide
- * with one packet of credentials.
+ * Describes an authentication scheme under test and its expected behavior. The contract can test only schemes that
+ * authenticate with a single packet of credentials.
  */
 public interface AuthSchemeFixture {
-    /** The provider of the scheme. */
+    /** Returns the provider of the scheme. */
     AuthSchemeProvider provider();
 
-    /** The settings the scheme is made with, by name; those not in it have their defaults. */
+    /** Returns the settings of the scheme by name. Omitted settings have their defaults. */
     default Map<String, String> settings() {
         return Map.of();
     }
 
-    /** The clock the scheme is made with: for credentials that expire, one that shows a time at which the samples are good. */
+    /** Returns the clock for the scheme. If credentials expire, it must show a time at which the samples are valid. */
     default ServerClock clock() {
         return ServerClock.system();
     }
 
-    /** The client that authenticates. */
+    /** Returns the client that authenticates. */
     default PeerFacts peer() {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         return new PeerFacts(new InetSocketAddress(loopback, 40000), new InetSocketAddress(loopback, 2181), List.of());
     }
 
-    /** Credentials that prove something; none for a scheme to which no client can prove anything. */
+    /** Returns credentials that the scheme accepts; empty if clients cannot authenticate with this scheme. */
     List<Proof> accepted();
 
-    /** Credentials that prove nothing; none for a scheme that believes every client. */
+    /** Returns credentials that the scheme rejects; empty if it accepts every client. */
     List<byte[]> refused();
 
     /**
-     * Credentials that were good once, which client libraries go on sending after each reconnect: they prove nothing, and the client
-     * keeps its connection. None for a scheme whose credentials do not expire.
+     * Returns expired credentials, which client libraries resend after each reconnect. They grant no identity, but the
+     * client keeps its connection. Empty if the scheme's credentials do not expire.
      */
     default List<byte[]> expired() {
         return List.of();
     }
 
-    /** Whether ACL entries can name this scheme. One that they cannot has neither valid ids nor pairs. */
+    /** Returns whether ACL entries can use this scheme. If not, the fixture has no valid ids and no pairs. */
     default boolean standsInAcls() {
         return true;
     }
 
-    /** Ids of ACL entries that are well formed; at least one. */
+    /** Returns at least one well-formed ACL id. */
     List<String> validIds();
 
-    /** Ids of ACL entries that are not; at least one. */
+    /** Returns at least one malformed ACL id. */
     List<String> invalidIds();
 
-    /** Clients that ACL entries mean; at least one. */
+    /** Returns at least one identity with an ACL entry that matches it. */
     List<Pair> matching();
 
-    /** Clients that ACL entries do not mean; none for a scheme whose entries mean every client. */
+    /** Returns identities with ACL entries that do not match them; empty if every entry matches every client. */
     List<Pair> foreign();
 
     /**
-     * Credentials and what they prove.
+     * Valid credentials and the identities that they grant.
      *
      * @param credentials the bytes of an auth packet
-     * @param identities who the client is then, in the order of the scheme
+     * @param identities the resulting identities, in the order in which the scheme returns them
      */
     record Proof(byte[] credentials, List<String> identities) {
-        /** Credentials that are text, and one identity. */
+        /** Creates an instance from text credentials and a single identity. */
         public Proof(String credentials, String identity) {
             this(credentials.getBytes(StandardCharsets.UTF_8), List.of(identity));
         }
     }
 
     /**
-     * A client and an ACL entry.
+     * A client identity and an ACL entry.
      *
-     * @param identity an identity, such as the scheme gives to clients
-     * @param expression the id of an ACL entry of the scheme, valid
+     * @param identity an identity in the form that the scheme assigns to clients
+     * @param expression a valid ACL id of the scheme
      */
     record Pair(String identity, String expression) {}
 }

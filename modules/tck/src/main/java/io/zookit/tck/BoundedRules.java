@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.IncompleteExecutionException;
 
 /**
- * Ends each rule of a contract, whatever the implementation does: one that never comes back, throws, or answers {@code null} where there is an
- * answer fails the test, with a message that names the rule. The tests that an author adds are left as they are.
+ * Applies a timeout to each contract test. If the implementation hangs, throws or unexpectedly returns {@code null},
+ * the test fails with a message that names the rule. Tests that a plugin author adds are not affected.
  */
 final class BoundedRules implements InvocationInterceptor {
     private final Duration limit;
@@ -25,7 +25,9 @@ final class BoundedRules implements InvocationInterceptor {
         this.limit = limit;
     }
 
-    /** A limit that is no measure of speed: far more than a rule takes on a busy machine. */
+    /**
+     * Creates the interceptor. The limit is not a speed test and should far exceed the time needed on a busy machine.
+     */
     static BoundedRules within(Duration limit) {
         return new BoundedRules(limit);
     }
@@ -51,7 +53,7 @@ final class BoundedRules implements InvocationInterceptor {
         keep(context.getExecutable(), invocation);
     }
 
-    /** Carries out a method of a contract in a thread of its own, which can be left behind: not every wait heeds an interrupt. */
+    /** Runs a contract method in its own thread, which can be abandoned because not every wait is interruptible. */
     void keep(Method method, Invocation<Void> invocation) throws Throwable {
         if (!BoundedRules.class.getPackage().equals(method.getDeclaringClass().getPackage())) {
             invocation.proceed();
@@ -99,7 +101,7 @@ final class BoundedRules implements InvocationInterceptor {
                 where);
     }
 
-    /** What an assertion says, or that a test was skipped, is passed on. */
+    /** Returns the failure to report. Assertion failures and skipped tests are passed on. */
     private static Throwable judged(String rule, Throwable failure) {
         if (failure instanceof AssertionError || failure instanceof IncompleteExecutionException) {
             return failure;
@@ -114,7 +116,7 @@ final class BoundedRules implements InvocationInterceptor {
         return new AssertionError(rule + (nullAnswer ? "an answer is null. " : "it threw ") + failure, failure);
     }
 
-    /** The name of a method as a sentence. */
+    /** Converts a method name to a sentence. */
     private static String words(String name) {
         return name.replaceAll("([A-Z]|(?<![0-9])[0-9]+)", " $1").toLowerCase(Locale.ROOT);
     }

@@ -1,19 +1,19 @@
 package io.zookit.tck;
 
-/** Counts the calls to a storage of one thread, so that a process that looks on knows which one is under way. */
+/** Counts the storage calls of one thread, so that an observing process can determine which one is in progress. */
 class CallCount {
     private int begun;
     private int returned;
 
-    /** A call begins. */
+    /** Records the start of a call. */
     void before() {
         begun++;
     }
 
     /**
-     * A call has returned.
+     * Records that a call has returned.
      *
-     * @param promising whether something has to be durable from now on
+     * @param promising whether the call guarantees that data is now durable
      */
     final void after(boolean promising) {
         returned++;
@@ -22,7 +22,9 @@ class CallCount {
         }
     }
 
-    /** Where {@link WatchedProcess} stops the process, to cut the power after a promise. */
+    /**
+     * The breakpoint at which {@link WatchedProcess} suspends the process to simulate power loss after a durable call.
+     */
     void promised() {}
 
     final int begun() {

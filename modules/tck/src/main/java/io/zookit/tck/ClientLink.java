@@ -5,34 +5,35 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 
 /**
- * A client's end of a connection, by which the contracts look at a transport from outside. It is a TCP socket unless a test has another one, such as
- * a Unix domain socket.
+ * The client end of a connection, through which the contracts test a transport. It is a TCP socket unless the test
+ * supplies another kind, such as a Unix domain socket.
  *
- * <p>Each call waits as long as it has to: a contract ends the rules that take too long. One thread may send while another one reads.
+ * <p>Calls may block indefinitely, because the contract applies its own timeout. One thread may send while another
+ * reads.
  */
 public interface ClientLink extends Closeable {
-    /** A connection by TCP. */
+    /** Opens a TCP connection. */
     static ClientLink tcp(InetSocketAddress address) throws IOException {
         return new TcpLink(address);
     }
 
-    /** Sends a part of an array, and waits until the system has taken all of it. */
+    /** Sends part of an array, and blocks until the operating system has accepted all of it. */
     void send(byte[] bytes, int from, int length) throws IOException;
 
     /**
-     * Reads what is there, and waits for the first byte.
+     * Reads the available bytes, blocking until there is at least one.
      *
-     * @return how many bytes, at most {@code length}; -1 when the other side has said that nothing more comes
+     * @return the number of bytes read, at most {@code length}, or -1 at the end of the stream
      */
     int read(byte[] bytes, int from, int length) throws IOException;
 
-    /** Says that nothing more will be sent. Reading goes on. */
+    /** Shuts down the output. Reading remains possible. */
     void end() throws IOException;
 
-    /** Ends the connection at once, as a client that has failed; where there is no such thing, this is {@link #close}. */
+    /** Aborts the connection, as a failed client would. Equivalent to {@link #close} if the socket has no reset. */
     void reset() throws IOException;
 
-    /** Ends the connection in order. Idempotent, also after {@link #reset}. */
+    /** Closes the connection gracefully. Idempotent, and allowed after {@link #reset}. */
     @Override
     void close() throws IOException;
 }

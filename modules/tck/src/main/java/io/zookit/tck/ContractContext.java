@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
-/** Surroundings of a plugin that lives for one test: given settings, a clock, and threads that are remembered. */
+/** The context of a plugin for one test: the given settings, a clock, and a record of the plugin's threads. */
 final class ContractContext implements PluginContext {
     private static final Path NO_DIRECTORY = Path.of("a-plugin-of-this-kind-writes-no-files");
 
@@ -39,7 +39,7 @@ final class ContractContext implements PluginContext {
                 new GivenSettings(provider.kind().word() + "." + provider.id() + ".", provider.settings(), given);
     }
 
-    /** Every thread that was asked for. */
+    /** Returns all threads that the plugin requested. */
     List<Thread> started() {
         return List.copyOf(threads);
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A storage whose writing calls are counted. Everything else is passed on. */
+/** A storage wrapper that counts the calls that write. All calls are delegated. */
 record CountedStorage(Storage given, CallCount count) implements Storage {
     private void counted(boolean promising, Runnable call) {
         count.before();

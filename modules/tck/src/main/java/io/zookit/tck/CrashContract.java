@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What every storage does that makes its file calls through {@link DiskCalls}: the power fails at each single call, or the disk is full from it
- * on, and any part of what was not forced is left. The storage opens again by itself, and everything promised is there.
+ * Crash recovery contract for a storage that performs its file operations through {@link DiskCalls}. At each call in
+ * turn, the power fails or the disk becomes full, and an arbitrary part of the unforced data survives. The storage must
+ * reopen without manual repair and contain everything that it reported as durable.
  */
 public abstract class CrashContract {
     @RegisterExtension
@@ -23,13 +24,13 @@ public abstract class CrashContract {
     private static final int STEPS = 30;
     private static final int SEEDS = 5;
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected CrashContract() {}
 
-    /** Makes a storage on a disk, not open yet. */
+    /** Creates an unopened storage on the given disk. */
     protected abstract Storage newStorage(DiskCalls disk);
 
-    /** Whether of what is appended for one sync all comes through a crash or nothing. */
+    /** Returns whether the records appended for one sync survive a crash atomically. */
     protected boolean keepsBatchesWhole() {
         return true;
     }
@@ -200,7 +201,7 @@ public abstract class CrashContract {
             storage.open();
             workload.run(storage, STEPS);
             storage.close();
-            // Deleting and shortening work on a full disk: if the end was such a call, the next write tells.
+            // Deletion and truncation succeed on a full disk. If the last call was one of them, the next write fails.
             openOn(disk).values().put("epoch", new byte[10]);
         });
         closeQuietly(storage);

@@ -22,12 +22,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Random calls to a storage, the same for the same seed, and what must be there whenever they are interrupted. */
+/** A seeded random sequence of storage calls, with a model of the data that must survive any interruption. */
 final class CrashWorkload {
     private final Random random;
     private final NavigableMap<Long, byte[]> synced = new TreeMap<>();
     private final NavigableMap<Long, byte[]> pending = new TreeMap<>();
-    // What a cut that has begun wants to be the last record; nothing when none is under way.
+    // The last zxid that a truncation in progress keeps; Long.MAX_VALUE if there is none.
     private long cutTarget = Long.MAX_VALUE;
     private long purgedBefore;
     private final NavigableSet<Long> snapshots = new TreeSet<>();
@@ -36,15 +36,13 @@ final class CrashWorkload {
     private byte @Nullable [] valueBegun;
     private final boolean batchesAreWhole;
 
-    /**
-     * @param batchesAreWhole whether of what was appended for one sync all comes through or nothing
-     */
+    /** @param batchesAreWhole whether the records appended for one sync survive atomically */
     CrashWorkload(long seed, boolean batchesAreWhole) {
         random = new Random(seed);
         this.batchesAreWhole = batchesAreWhole;
     }
 
-    /** Makes calls until one fails. */
+    /** Runs the given number of steps, or until a call fails. */
     void run(Storage storage, int steps) {
         for (int step = 0; step < steps; step++) {
             step(storage);
@@ -78,7 +76,7 @@ final class CrashWorkload {
         return bytes;
     }
 
-    /** With the header of a transaction, whose zxid a storage may look at. */
+    /** Creates a record with a transaction header, because a storage may inspect its zxid. */
     private byte[] transaction(long zxid, int bodySize) {
         return ByteBuffer.wrap(bytes(LogRecords.TRANSACTION_HEADER_BYTES + bodySize))
                 .putLong(12, zxid)
@@ -123,7 +121,7 @@ final class CrashWorkload {
         snapshots.add(snapshotBegun);
         if (snapshots.size() > 2) {
             long retainedFrom = snapshots.headSet(snapshots.last()).last();
-            // From here on the older ones may be there or not.
+            // From here on, the older snapshots may or may not exist.
             snapshots.headSet(retainedFrom).clear();
             assertEquals(retainedFrom, storage.snapshots().retain(2));
         }
@@ -143,7 +141,7 @@ final class CrashWorkload {
         return new PersistedStat(i, i, i, i, i, i, i, i, i);
     }
 
-    /** Everything that was promised is there, and nothing that was never written. Then takes over what is there. */
+    /** Verifies that all durable data is present and that nothing unwritten is, then updates the model to match. */
     void verify(Storage storage) {
         verifyLog(storage);
         verifySnapshots(storage);
@@ -195,7 +193,7 @@ final class CrashWorkload {
         assertTrue(found.containsAll(snapshots), () -> "snapshots " + snapshots + " are not all in " + found);
         for (long zxid : found) {
             if (zxid == 0) {
-                // A storage may begin with a snapshot of its own, of the state before the first transaction.
+                // A storage may create its own initial snapshot of the state before the first transaction.
                 continue;
             }
             assertTrue(zxid <= snapshotBegun, "a snapshot that was never written");

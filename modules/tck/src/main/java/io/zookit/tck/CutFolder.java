@@ -15,18 +15,18 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A folder that another process writes, and what is left of it after a loss of power: of each file what was forced, of the rest any part. It
- * has to be told of every force, and looks at the folder itself while the process stands still. Files are known by their inodes. An inode
- * that was seen is held, so that no later file gets its number.
+ * Models the effect of power loss on a directory that another process writes: the forced content of each file survives,
+ * with an arbitrary part of the rest. The caller must report every force; the directory is scanned while the process is
+ * suspended. Files are identified by inode, and every inode seen is kept in use so that its number is not reused.
  */
 final class CutFolder implements Closeable {
     private static final int SECTOR_BYTES = 512;
     private static final long FILE_BYTES_MAX = 256L << 20;
 
-    /** A file, under a name of ours on which it stays when the process deletes it. */
+    /** A file, with a private link that keeps it alive if the process deletes it. */
     private record SeenFile(Path shelf, byte[] durable) {}
 
-    /** A directory: first the names that were forced, then what was seen since. */
+    /** A directory. The first listing is the forced one, and the others were observed since. */
     private record SeenDirectory(DirectoryStream<Path> held, List<Map<String, Long>> listings) {}
 
     private final Path root;
@@ -37,9 +37,11 @@ final class CutFolder implements Closeable {
     private final long rootInode;
 
     /**
-     * @param root the folder, whose content counts as durable now
-     * @param shelf an empty directory of the same file system
-     * @param namesNeedForce whether a new name is durable only when its directory was forced; otherwise any force after it will do
+     *
+     * @param root the directory, whose current content is considered durable
+     * @param shelf an empty directory on the same file system
+     * @param namesNeedForce whether a new name is durable only after its directory is forced; otherwise any later force
+     *     suffices
      */
     CutFolder(Path root, Path shelf, boolean namesNeedForce) throws IOException {
         this.root = root;
@@ -54,7 +56,7 @@ final class CutFolder implements Closeable {
         return (Long) Files.getAttribute(path, "unix:ino");
     }
 
-    /** Looks at the folder. To be called before anything else, each time the process stands still. */
+    /** Scans the directory. Call this first each time the process is suspended. */
     void observe() throws IOException {
         observe(root);
     }
@@ -79,7 +81,7 @@ final class CutFolder implements Closeable {
         return inode;
     }
 
-    /** The open stream keeps the inode from being given to another directory; {@link #close} closes it. */
+    /** The open stream prevents reuse of the inode; {@link #close} closes it. */
     @SuppressWarnings("StreamResourceLeak")
     private static SeenDirectory hold(Path directory) throws IOException {
         return new SeenDirectory(Files.newDirectoryStream(directory), new ArrayList<>(List.of(Map.of())));
@@ -95,7 +97,7 @@ final class CutFolder implements Closeable {
         return inode;
     }
 
-    /** Something of the folder was forced; what it is, its inode says. Others are ignored. */
+    /** Records that a file or directory was forced. Unknown inodes are ignored. */
     void forced(long inode) throws IOException {
         SeenFile file = files.get(inode);
         if (file != null) {
@@ -109,7 +111,7 @@ final class CutFolder implements Closeable {
         }
     }
 
-    /** A part of a file was forced, as a mapped one is. */
+    /** Records that a range of a file was forced, as happens with mapped files. */
     void forced(long inode, long start, long end) throws IOException {
         SeenFile file = files.get(inode);
         if (file != null) {
@@ -136,7 +138,7 @@ final class CutFolder implements Closeable {
         return Files.readAllBytes(file.shelf());
     }
 
-    /** What is there now and was not forced, for a message. */
+    /** Describes the unforced data, for a failure message. */
     String unforced() throws IOException {
         List<String> found = new ArrayList<>();
         describe(root, found);
@@ -163,7 +165,7 @@ final class CutFolder implements Closeable {
         }
     }
 
-    /** Writes what is left when the power fails now. */
+    /** Writes a possible result of a power loss at this moment to the target directory. */
     void survive(Path target, Random random) throws IOException {
         double keep = new double[] {0, 0.5, 1}[random.nextInt(3)];
         survive(rootInode, target, keep, random);
@@ -173,7 +175,7 @@ final class CutFolder implements Closeable {
         Files.createDirectories(target);
         List<Map<String, Long>> listings =
                 Objects.requireNonNull(directories.get(inode)).listings();
-        // Changes of names come through in their order, so what is left is one of the listings.
+        // Directory changes reach the disk in order, so the result is one of the listings.
         int last = listings.size() - 1;
         int chosen = keep == 0 ? 0 : keep == 1 ? last : random.nextInt(last + 1);
         for (Map.Entry<String, Long> entry : listings.get(chosen).entrySet()) {

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What a transport does with a client that does not read to the end what it was sent, once its time for that is over: the client must not take
- * a part of an answer for the whole.
+ * Contract test for closing a connection whose client does not read the remaining output in time. The client must not
+ * mistake a truncated response for a complete one.
  *
- * <p>Optional, beside {@link TransportContract}: for transports that can tell a client so, by a reset of the connection.
+ * <p>An optional addition to {@link TransportContract}, for transports that can signal this with a connection reset.
  */
 public abstract class CutOffContract {
     @RegisterExtension
@@ -34,13 +34,13 @@ public abstract class CutOffContract {
 
     private static final int MORE_THAN_SOCKETS_HOLD = 32 << 20;
 
-    /** For subclasses. */
+    /** Constructor for subclasses. */
     protected CutOffContract() {}
 
-    /** What makes the transport. */
+    /** Returns the provider of the transport. */
     protected abstract TransportProvider provider();
 
-    /** Settings by name, beyond the defaults: a short time for clients to take the rest makes the test quick. */
+    /** Returns settings that override the defaults. A short timeout for draining output keeps the test fast. */
     protected abstract Map<String, String> settings();
 
     @Test
@@ -57,7 +57,7 @@ public abstract class CutOffContract {
         }
     }
 
-    /** Sends more than a client takes that does not read, and closes. */
+    /** Sends more than the buffers of a non-reading client can hold, then closes the connection. */
     private record Flood(CountDownLatch gone) implements ConnectionHandler {
         @Override
         public ByteReceiver opened(Connection connection) {

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A storage in a directory of the machine, whose bytes can be damaged: the last step before a server, after a simulated disk. */
+/**
+ * A fixture for a storage in a real directory, whose files can be corrupted. Use it after the tests on a simulated disk
+ * and before the tests in a server.
+ */
 public final class DirectoryFixture implements StorageFixture {
     private final Path directory;
     private final Function<Path, Storage> newStorage;
@@ -22,9 +25,10 @@ public final class DirectoryFixture implements StorageFixture {
     /**
      * Opens a storage in a new directory.
      *
-     * @param newStorage makes a storage in a directory, not open yet
-     * @param capabilities {@link StorageCapability#DAMAGE} when the bytes of records and snapshots stand in the files as they are; or none
-     * @throws IOException when there can be no directory
+     * @param newStorage creates an unopened storage in a directory
+     * @param capabilities {@link StorageCapability#DAMAGE} if records and snapshots appear verbatim in the files,
+     *     otherwise none
+     * @throws IOException if the directory cannot be created
      */
     public DirectoryFixture(Function<Path, Storage> newStorage, StorageCapability... capabilities) throws IOException {
         this.newStorage = newStorage;
@@ -81,7 +85,7 @@ public final class DirectoryFixture implements StorageFixture {
 
     private List<Path> files() {
         try (Stream<Path> walk = Files.walk(directory)) {
-            // A file that is being prepared holds nothing yet, and may be gone at any time.
+            // A file that is being prepared holds no data yet and may disappear at any time.
             return walk.filter(Files::isRegularFile)
                     .filter(file -> !UnfinishedFiles.isOne(String.valueOf(file.getFileName())))
                     .toList();

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings that are declared, some of them with a value of the test.
+ * The declared settings of a plugin, with values supplied by a test.
  *
- * @param prefix what a message has before the name
- * @param declared all there are
- * @param given values by name; the others have their defaults
+ * @param prefix the text before a setting's name in messages
+ * @param declared all declared settings
+ * @param given values by name; the other settings have their defaults
  */
 record GivenSettings(String prefix, List<Setting> declared, Map<String, String> given) implements Settings {
     GivenSettings {
@@ -61,7 +61,7 @@ record GivenSettings(String prefix, List<Setting> declared, Map<String, String> 
 
     @Override
     public SettingException invalid(String name, String expected) {
-        // Without the value: it may be a secret.
+        // Omit the value, which may be a secret.
         return new SettingException(prefix + find(declared, name).name() + ": " + expected);
     }
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What every {@link IdentityGrant} does: gives to those it is meant for and to no other client, whatever else they have proved, in whichever
- * order.
+ * Contract test for an {@link IdentityGrant}: it grants identities to the intended clients and to no others, regardless
+ * of their other identities and the order of those.
  */
 public abstract class IdentityGrantContract {
     @RegisterExtension
@@ -29,19 +29,19 @@ public abstract class IdentityGrantContract {
 
     private final LivingPlugins living = new LivingPlugins();
 
-    /** A contract is extended, with methods to implement. */
+    /** Constructor for subclasses. */
     protected IdentityGrantContract() {}
 
-    /** The provider of the grant. */
+    /** Returns the provider of the grant. */
     protected abstract IdentityGrantProvider provider();
 
-    /** The settings the grant is made with, by name; those not in it have their defaults. */
+    /** Returns the settings of the grant by name. Omitted settings have their defaults. */
     protected abstract Map<String, String> settings();
 
-    /** Identities that are given something, each by itself; at least one. */
+    /** Returns at least one identity that receives a grant. Each must be sufficient on its own. */
     protected abstract List<Id> favoured();
 
-    /** Identities that look similar and are given nothing; at least one. */
+    /** Returns at least one similar identity that receives no grant. */
     protected abstract List<Id> others();
 
     private IdentityGrant newGrant() {

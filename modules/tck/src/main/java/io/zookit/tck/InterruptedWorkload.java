@@ -15,16 +15,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link CrashWorkload} in the state in which another process was stopped: the same calls are made again, up to the one that was under way,
- * to a storage that keeps nothing.
+ * Reconstructs the state of a {@link CrashWorkload} at the point where another process was suspended, by replaying its
+ * calls, up to the one in progress, against a storage that discards the data.
  */
 final class InterruptedWorkload {
     private InterruptedWorkload() {}
 
     /**
-     * Makes the calls again.
+     * Replays the calls.
      *
-     * @param returnedCalls how many calls had returned; the next one may have begun
+     * @param returnedCalls the number of calls that had returned; the next one may have started
      */
     static CrashWorkload after(long seed, int steps, int returnedCalls) {
         CrashWorkload workload = new CrashWorkload(seed, false);
@@ -53,7 +53,7 @@ final class InterruptedWorkload {
         }
     }
 
-    /** Takes every call, keeps the zxids of snapshots, and reads nothing. */
+    /** A storage that accepts every call, retains only the zxids of snapshots, and returns no data. */
     private static final class Nothing implements Storage, TransactionLog, SnapshotStore, ValueStore {
         private final TreeSet<Long> snapshots = new TreeSet<>();
 

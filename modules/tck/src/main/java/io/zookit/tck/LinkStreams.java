@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Both ways of a link as streams. Closing them leaves the link open. */
+/** Stream adapters for both directions of a link. Closing them leaves the link open. */
 final class LinkStreams {
     private LinkStreams() {}
 

@@ -4,11 +4,11 @@ import io.zookit.spi.Lifecycle;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Starts the plugins that a test makes, if they have a life, and closes them after it. */
+/** Starts a test's plugins if they have a lifecycle, and closes them after the test. */
 final class LivingPlugins {
     private final Deque<Lifecycle> started = new ArrayDeque<>();
 
-    /** The same plugin, started as a server would. */
+    /** Starts the plugin as a server would, and returns it. */
     <T> T start(T plugin) {
         if (plugin instanceof Lifecycle living) {
             started.push(living);
@@ -21,7 +21,7 @@ final class LivingPlugins {
         return plugin;
     }
 
-    /** Closes them, the last first. */
+    /** Closes the plugins in reverse order. */
     void close() {
         while (!started.isEmpty()) {
             started.pop().close();

@@ -14,7 +14,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** What a log should hold, beside the log: writes to both and compares them. */
+/** A model of a log's expected content. Writes to both the model and the log, and compares them. */
 final class LogRecords {
     /** Session id, cxid, zxid, time and type. */
     static final int TRANSACTION_HEADER_BYTES = 32;
@@ -22,14 +22,14 @@ final class LogRecords {
     private final NavigableMap<Long, byte[]> synced = new TreeMap<>();
     private final NavigableMap<Long, byte[]> appended = new TreeMap<>();
 
-    /** Bytes that follow from zxid and size, so that a record in the wrong place is noticed. */
+    /** Derives bytes from the zxid and size, so that a misplaced record is detected. */
     static byte[] record(long zxid, int size) {
         byte[] record = new byte[size];
         new Random(zxid * 31 + size).nextBytes(record);
         return record;
     }
 
-    /** A record as a log takes it: the header of a transaction, whose zxid a storage may look at, and then any bytes. */
+    /** Creates a log record: a transaction header, whose zxid a storage may inspect, followed by arbitrary bytes. */
     static byte[] transaction(long zxid, int bodySize) {
         byte[] body = record(zxid, bodySize);
         return ByteBuffer.allocate(TRANSACTION_HEADER_BYTES + bodySize)
@@ -48,7 +48,7 @@ final class LogRecords {
         appended.put(zxid, record);
     }
 
-    /** Appends a record from the middle of an array, and writes over it at once. */
+    /** Appends a record from the middle of an array, then immediately overwrites the array. */
     void appendPart(TransactionLog log, long zxid, int size, byte[] array, int offset) {
         byte[] record = transaction(zxid, size);
         System.arraycopy(record, 0, array, offset, record.length);
@@ -63,7 +63,7 @@ final class LogRecords {
         appended.clear();
     }
 
-    /** Appends and syncs each zxid by itself. */
+    /** Appends and syncs each zxid separately. */
     void write(TransactionLog log, long first, long last, int size) {
         for (long zxid = first; zxid <= last; zxid++) {
             append(log, zxid, size);
@@ -71,7 +71,7 @@ final class LogRecords {
         }
     }
 
-    /** What is not synced may have come through or not, as a whole: takes over what the log says. */
+    /** Updates the model to match the log after a crash, which keeps either all unsynced records or none. */
     void settle(TransactionLog log) {
         long last = log.lastZxid();
         if (!appended.isEmpty() && last >= appended.firstKey()) {
@@ -85,7 +85,7 @@ final class LogRecords {
         synced.tailMap(zxid, false).clear();
     }
 
-    /** Forgets all before a zxid; the log may have more. */
+    /** Removes the records before a zxid from the model. The log may retain more. */
     void purgedBefore(long zxid) {
         synced.headMap(zxid, false).clear();
     }
@@ -95,27 +95,27 @@ final class LogRecords {
     }
 
     /**
-     * The zxid of one of the records, 0 when there is none.
+     * Returns the zxid of one of the records, or 0 if there are none.
      *
-     * @param part from 0, the first, to less than 1
+     * @param part the relative position, from 0 (inclusive) to 1 (exclusive)
      */
     long zxidAt(double part) {
         int index = (int) (part * synced.size());
         return synced.keySet().stream().skip(index).findFirst().orElse(0L);
     }
 
-    /** The log holds exactly this. */
+    /** Asserts that the log contains exactly the model's records. */
     void assertIn(TransactionLog log) {
         assertEquals(synced.isEmpty() ? 0 : synced.firstKey(), log.firstZxid(), "firstZxid");
         assertReadableIn(log, 0);
     }
 
-    /** From the oldest record of this on, the log holds exactly this. */
+    /** Asserts that the log ends with exactly the model's records. */
     void assertEndOf(TransactionLog log) {
         assertReadableIn(log, synced.isEmpty() ? 0 : synced.firstKey() - 1);
     }
 
-    /** Everything after a zxid is read from the log, in order and to the byte, and nothing else. */
+    /** Asserts that reading after a zxid returns exactly the expected records, in order and byte for byte. */
     void assertReadableIn(TransactionLog log, long afterZxid) {
         assertEquals(lastZxid(), log.lastZxid(), "lastZxid");
         try (LogReader reader = log.read(afterZxid)) {

@@ -14,13 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link TransactionLog} does: keep, in order and to the byte, what was synced, whatever happens. */
+/** Contract test for a {@link TransactionLog}: synced records survive any failure, in order and unchanged. */
 public abstract class LogStoreContract extends StorageContract {
     private static final long NEXT_EPOCH = 0x2_0000_0000L;
 
     private final LogRecords records = new LogRecords();
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected LogStoreContract() {}
 
     private TransactionLog log() {
@@ -137,7 +137,7 @@ public abstract class LogStoreContract extends StorageContract {
         records.assertIn(log());
     }
 
-    /** A log may know less of its history than there is, never more. */
+    /** A log may report a shorter contiguous history than it has, but never a longer one. */
     private void assertUnbrokenFrom(long oldest) {
         long told = log().unbrokenFrom();
         assertTrue(
@@ -212,7 +212,7 @@ public abstract class LogStoreContract extends StorageContract {
         records.assertIn(log());
         fixture().reopen();
         records.assertIn(log());
-        // Shorter and longer than what stood there: nothing of the old end may show through.
+        // Write both shorter and longer records than before: nothing of the old tail may reappear.
         records.write(log(), NEXT_EPOCH + 1, NEXT_EPOCH + 3, 60);
         records.assertIn(log());
         fixture().reopen();
@@ -395,7 +395,7 @@ public abstract class LogStoreContract extends StorageContract {
     @Test
     void aDamagedRecordIsNeverServedAndNeverCutAway() {
         needs(StorageCapability.DAMAGE);
-        // Far from the end: a store that writes its last block again would undo the damage there.
+        // Corrupt a record far from the end, because a store that rewrites its last block would repair it there.
         records.write(log(), 1, 20, 1000);
         fixture().damage(LogRecords.record(10, 1000));
         assertThrows(CorruptStorageException.class, () -> {

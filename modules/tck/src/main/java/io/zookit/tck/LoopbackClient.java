@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A client with a link. Waiting for bytes that do not come fails after a while. */
+/** A test client on a link. Reads time out if no data arrives. */
 final class LoopbackClient {
     private static final int STALL_MILLIS = 300;
     private static final int BLOCK_BYTES = 64 * 1024;
 
     private final ClientLink link;
     private final InputStream in;
-    /** What the other side has not taken yet. */
+    /** The send that the peer has not accepted yet. */
     private @Nullable FutureTask<?> stalled;
 
     LoopbackClient(ClientLink link) {
@@ -33,7 +33,7 @@ final class LoopbackClient {
         this.in = LinkStreams.in(link);
     }
 
-    /** Fails when a transport says that this client is elsewhere. */
+    /** Asserts that the transport reported this client's actual address. */
     void assertIsAt(InetSocketAddress address) {
         if (link instanceof TcpLink tcp) {
             assertEquals(tcp.localAddress(), address);
@@ -51,7 +51,7 @@ final class LoopbackClient {
         send(bytes, 0, bytes.length);
     }
 
-    /** Sends a part of an array. */
+    /** Sends part of an array. */
     void send(byte[] bytes, int from, int length) throws IOException {
         FutureTask<?> earlier = stalled;
         if (earlier != null && !isDone(earlier, TransportBench.PATIENCE_MILLIS)) {
@@ -62,10 +62,10 @@ final class LoopbackClient {
     }
 
     /**
-     * Sends until the other side takes no more for a while. The last block of it may be taken as late as before the next call that sends.
+     * Sends until the peer stops accepting data. The last block may stay pending until the next send.
      *
-     * @param bytesMax fails when so much was taken
-     * @return the bytes sent
+     * @param bytesMax the test fails if the peer accepts this many bytes
+     * @return the number of bytes sent
      */
     long sendUntilStalled(long bytesMax) throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
@@ -113,7 +113,7 @@ final class LoopbackClient {
         return ByteBuffer.wrap(read(4)).getInt();
     }
 
-    /** Reads and drops exactly so many bytes. */
+    /** Reads and discards exactly the given number of bytes. */
     void skip(long length) throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
         for (long left = length; left > 0; ) {
@@ -123,27 +123,27 @@ final class LoopbackClient {
         }
     }
 
-    /** Everything until the other side finishes. */
+    /** Reads to the end of the stream. */
     byte[] readToEnd() throws IOException {
         return in.readAllBytes();
     }
 
-    /** Waits for the end, orderly or not, dropping what comes before. */
+    /** Waits until the connection is closed or reset, discarding any data. */
     void awaitEnd() throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
         try {
             while (in.read(block, 0, block.length) >= 0) {
-                // What comes before.
+                // Discard the data.
             }
         } catch (SocketTimeoutException late) {
             throw late;
         } catch (IOException reset) {
-            // As good as an end in order.
+            // A reset is as acceptable as a graceful close.
             return;
         }
     }
 
-    /** Says that nothing more will be sent. */
+    /** Shuts down the output. */
     void finish() throws IOException {
         link.end();
     }

@@ -33,17 +33,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What every {@link MetricsExporter} does: tells each number of the server, and does without those of a server that has none yet. */
+/**
+ * Contract test for a {@link MetricsExporter}: it exports every metric, and tolerates a server that has no metrics yet.
+ */
 public abstract class MetricsExporterContract {
     @RegisterExtension
     static final BoundedRules RULES = BoundedRules.within(Duration.ofMinutes(1));
 
     private static final double VALUE = 48_611;
-    /** The least status that says there is no such page. */
+    /** The lowest HTTP error status. */
     private static final int ERROR_MIN = 400;
-    /** So often a server has no numbers at first. */
+    /** The number of initial queries for which the server has no metrics. */
     private static final int UNANSWERED = 2;
-    /** Enough for an exporter that sends each number by itself. */
+    /** Enough for an exporter that sends each metric separately. */
     private static final int EXPORTS_MAX = 100;
 
     private static final List<Metric> METRICS = List.of(
@@ -62,25 +64,27 @@ public abstract class MetricsExporterContract {
 
     private final List<MetricsExporter> exporters = new ArrayList<>();
 
-    /** A contract is extended, with methods to implement. */
+    /** Constructor for subclasses. */
     protected MetricsExporterContract() {}
 
-    /** The provider of the exporter. */
+    /** Returns the provider of the exporter. */
     protected abstract MetricsExporterProvider provider();
 
-    /** The settings the exporter is made with, by name; with these several of them run side by side. */
+    /** Returns the settings of the exporter by name. They must allow several instances to run at once. */
     protected abstract Map<String, String> settings();
 
     /**
-     * What an exporter that has started brings outside next, as text, whatever its format: a page that is asked for, or the next packet, line or file
-     * that it sends. It waits until there is something, and is called again for what follows. An exporter that sends nothing while the server is
-     * busy, or has no numbers yet, needs no care here: the server of the contract has numbers a few questions later.
+     * Returns the next output of a started exporter as text, in any format: a fetched page, or the next packet, line or
+     * file that it sends. Blocks until there is output, and is called again for more. An exporter that sends nothing
+     * while the server is busy or has no metrics needs no special handling, because the test server provides metrics
+     * after a few queries.
      *
-     * <p>Give an exporter that tells by a clock a short time in {@link #settings}, as a rule that has not come to an end after a minute is not kept.
+     * <p>For a periodic exporter, configure a short interval in {@link #settings}: each test times out after one
+     * minute.
      */
     protected abstract String exported(MetricsExporter exporter) throws Exception;
 
-    /** Waits until an exporter has told all of these, at once or one after the other. */
+    /** Waits until the exporter has output all the given strings, together or separately. */
     private void assertTold(MetricsExporter exporter, List<String> words) throws Exception {
         StringBuilder told = new StringBuilder();
         for (int i = 0; i < EXPORTS_MAX; i++) {
@@ -96,7 +100,7 @@ public abstract class MetricsExporterContract {
         }
     }
 
-    /** A server that has numbers after the first questions. */
+    /** Returns a metrics source that has metrics only after the first few queries. */
     private static Supplier<List<Metric>> later(Supplier<List<Metric>> first) {
         AtomicInteger asked = new AtomicInteger();
         return () -> asked.incrementAndGet() <= UNANSWERED ? first.get() : METRICS;
@@ -175,7 +179,7 @@ public abstract class MetricsExporterContract {
         assertTold(start(busy), List.of("first_gauge"));
     }
 
-    /** Pages are asked for from the first moment to the last, and by anyone. */
+    /** Any client can request pages at any point in the plugin's lifecycle. */
     @Test
     void thePagesItHasAnswerAlwaysAndWhateverIsAsked() {
         MetricsExporter exporter = PluginUnderTest.create(provider(), settings());

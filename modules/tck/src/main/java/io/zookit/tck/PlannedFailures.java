@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the calls to a {@link SimulatedDisk}, whose lock guards this, and says which of them fail. */
+/** Counts the calls to a {@link SimulatedDisk} and decides which of them fail. Guarded by the disk's lock. */
 final class PlannedFailures {
     private int calls;
     private boolean failed;
@@ -49,14 +49,17 @@ final class PlannedFailures {
         return failed;
     }
 
-    /** Counts a changing call; answers whether there is room for it. */
+    /** Counts a modifying call and returns whether there is space for it. */
     boolean next() {
         calls++;
         failed |= isFull();
         return !isFull();
     }
 
-    /** Counts the force of a file; answers what decides about its losses when it is the one that fails, {@code null} otherwise. */
+    /**
+     * Counts a file force. If it is the one that must fail, returns the random source that selects the lost data;
+     * otherwise returns {@code null}.
+     */
     @Nullable
     Random nextForce() {
         forces++;

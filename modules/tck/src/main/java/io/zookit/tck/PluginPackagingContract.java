@@ -12,27 +12,26 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every built plugin directory has to be: the plugin's jar and all it brings along, loadable in a module layer of its own.
- * Checked are
- *
+ * Contract test for a built plugin directory, which holds the plugin's jar and its dependencies and must load in its
+ * own module layer. It verifies that:
  * <ul>
- *   <li>that all modules are there, once, without clash of packages, and none that the server has;
- *   <li>that the plugin's module exports and opens nothing, and says for which version of the contracts it was compiled;
- *   <li>that what it provides is what its files under {@code META-INF/services} list;
- *   <li>that ids are well formed and every setting has a name that can be written and a description;
- *   <li>that the plugin can be made with its default settings, and closed without having been started.
+ *   <li>every module is present exactly once, no packages conflict, and no module duplicates one of the server's;
+ *   <li>the plugin's module exports and opens nothing, and records the SPI version it was compiled against;
+ *   <li>the provided services match the files under {@code META-INF/services};
+ *   <li>ids are well formed, and every setting has a valid name and a description;
+ *   <li>the plugin can be created with its default settings, and closed without being started.
  * </ul>
  *
- * The directory exists once the plugin is packaged; so this runs among the integration tests, after the package phase.
+ * <p>The directory exists only after the package phase, so run this as an integration test.
  */
 public abstract class PluginPackagingContract {
     @RegisterExtension
     static final BoundedRules RULES = BoundedRules.within(Duration.ofMinutes(1));
 
-    /** For subclasses. */
+    /** Constructor for subclasses. */
     protected PluginPackagingContract() {}
 
-    /** The directory as it would stand under {@code plugins/}, such as {@code target/plugin}. */
+    /** Returns the directory as it would be installed under {@code plugins/}, such as {@code target/plugin}. */
     protected abstract Path pluginDirectory();
 
     @Test

@@ -23,10 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What a storage does that makes its file calls through {@link DiskCalls} when its oldest files are deleted: while the disk fails, and by another
- * process while a server has it open ({@link Storage#purgeBeside}; without that these tests are skipped).
+ * Contract test for purging the oldest files of a storage that performs its file operations through {@link DiskCalls}.
+ * It covers purging during disk failures, and purging by another process while a server has the storage open (skipped
+ * unless {@link Storage#purgeBeside} is supported).
  *
- * <p>Optional: for storages that keep their log in several files.
+ * <p>Optional, for storages that keep their log in several files.
  */
 public abstract class PurgeContract {
     @RegisterExtension
@@ -40,10 +41,10 @@ public abstract class PurgeContract {
     private static final int POWER_CUTS = 4;
     private static final int CRASHES = 20;
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected PurgeContract() {}
 
-    /** Makes a storage on a disk, not open yet. */
+    /** Creates an unopened storage on the given disk. */
     protected abstract Storage newStorage(DiskCalls disk);
 
     private Storage openOn(DiskCalls disk) {
@@ -67,7 +68,9 @@ public abstract class PurgeContract {
         return zxids;
     }
 
-    /** The disk makes no deletion durable for a while; the log is purged again later, and then the power fails. */
+    /**
+     * The disk temporarily fails to make deletions durable. The log is purged again later, and then the power fails.
+     */
     @Test
     void aPurgeThatFailsLeavesNoHole() {
         for (int cut = 1; cut <= POWER_CUTS; cut++) {
@@ -98,7 +101,7 @@ public abstract class PurgeContract {
         }
     }
 
-    /** A log file and a snapshot for every ten transactions. */
+    /** Writes one log file and one snapshot for every ten transactions. */
     private static void write(Storage storage) {
         PersistedStat stat = new PersistedStat(1, 1, 1, 1, 0, 0, 0, 0, 1);
         for (int zxid = 1; zxid <= LAST; zxid++) {

@@ -17,7 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** A pipeline that does what a test says, and watches over the order and the thread of the calls it gets. */
+/** A stub pipeline that runs a test's script, and verifies the order and thread of the calls that it receives. */
 final class ScriptedPipeline implements ConnectionHandler {
     private final ServedConnection.Script script;
     private final BlockingQueue<ServedConnection> opened = new LinkedBlockingQueue<>();
@@ -61,19 +61,19 @@ final class ScriptedPipeline implements ConnectionHandler {
         violations.add(what);
     }
 
-    /** The next connection that was accepted. */
+    /** Waits for the next accepted connection. */
     ServedConnection next() throws InterruptedException {
         ServedConnection served = opened.poll(TransportBench.PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         assertNotNull(served, "No connection was accepted");
         return served;
     }
 
-    /** Waits for the end of a batch that no earlier call has waited for. */
+    /** Waits for the end of a batch that no earlier call has consumed. */
     void awaitBatch() throws InterruptedException {
         assertTrue(batches.tryAcquire(TransportBench.PATIENCE_MILLIS, TimeUnit.MILLISECONDS), "No batch ended");
     }
 
-    /** Batches that have ended and were not waited for. */
+    /** Returns the number of completed batches that have not been awaited. */
     int batches() {
         return batches.availablePermits();
     }
@@ -90,7 +90,7 @@ final class ScriptedPipeline implements ConnectionHandler {
         assertEquals(Set.of(), owedBatchEnd, "threads that delivered bytes and never ended the batch");
     }
 
-    /** Lets go of the connections, so that a test can see them collected. */
+    /** Releases the connections, so that a test can verify that they are garbage collected. */
     void forget() {
         all.clear();
         opened.clear();

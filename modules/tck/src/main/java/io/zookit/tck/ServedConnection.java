@@ -29,23 +29,23 @@ final class ServedConnection implements ByteReceiver {
     private final AtomicInteger timesClosed = new AtomicInteger();
     private volatile @Nullable Thread thread;
 
-    /** What a pipeline does with bytes. */
+    /** The handling of received bytes. */
     interface Script {
         boolean received(ServedConnection served, ByteBuffer bytes);
 
-        /** Takes everything and says nothing. */
+        /** Consumes all input and sends nothing. */
         Script TAKE_ALL = (served, bytes) -> {
             bytes.position(bytes.limit());
             return true;
         };
 
-        /** Notes everything as text and takes it. */
+        /** Consumes all input and records it as text. */
         Script NOTE_ALL = (served, bytes) -> {
             served.note(take(bytes, bytes.remaining()));
             return true;
         };
 
-        /** Sends everything back. */
+        /** Echoes all input. */
         Script ECHO = (served, bytes) -> {
             served.connection().send(bytes);
             bytes.position(bytes.limit());
@@ -102,7 +102,7 @@ final class ServedConnection implements ByteReceiver {
         }
     }
 
-    /** Remembers something for the test to see. */
+    /** Records an event for the test to check. */
     void note(String what) {
         notes.add(what);
     }
@@ -140,14 +140,14 @@ final class ServedConnection implements ByteReceiver {
         return "the connection from " + connection.peer().remoteAddress();
     }
 
-    /** Takes bytes as text. */
+    /** Consumes bytes and returns them as text. */
     static String take(ByteBuffer bytes, int length) {
         byte[] taken = new byte[length];
         bytes.get(taken);
         return new String(taken, StandardCharsets.ISO_8859_1);
     }
 
-    /** Bytes without taking them. */
+    /** Returns the remaining bytes as text without consuming them. */
     static String peek(ByteBuffer bytes) {
         return take(bytes.duplicate(), bytes.remaining());
     }

@@ -17,12 +17,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every plugin does in a server, whatever its kind: the built directory is loaded as a server loads it, clients are served, and the server
- * ends when it is told to. This is another test than those on the class path: the plugin sees only the libraries it brings along.
+ * Contract test for a plugin of any kind in a real server: the server loads the built directory, serves clients and
+ * shuts down on request. Unlike in class path tests, the plugin can access only the libraries that it bundles.
  *
- * <p>The server is a process of its own that has the plugin chosen, and listens on 127.0.0.1 at a free port. The directory exists once the plugin
- * is packaged; so this runs among the integration tests, after the package phase. It needs a whole server among the libraries of the test:
- * {@code io.zookit:zookit-junit} with scope test. A storage has a contract with more: {@link ServedStorageContract}.
+ * <p>The server runs in a separate process with the plugin selected, and listens on a free port of 127.0.0.1. The
+ * directory exists only after the package phase, so run this as an integration test. It requires
+ * {@code io.zookit:zookit-junit}, which supplies the server, as a test dependency. Storage plugins should extend
+ * {@link ServedStorageContract} instead.
  */
 public abstract class ServedPluginContract {
     @RegisterExtension
@@ -33,13 +34,13 @@ public abstract class ServedPluginContract {
     @TempDir
     Path home = Path.of("");
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected ServedPluginContract() {}
 
-    /** The directory as it would stand under {@code plugins/}, such as {@code target/plugin}. */
+    /** Returns the directory as it would be installed under {@code plugins/}, such as {@code target/plugin}. */
     protected abstract Path pluginDirectory();
 
-    /** Further keys of {@code zoo.cfg}, such as settings of the plugin that have no default. */
+    /** Returns additional {@code zoo.cfg} keys, such as plugin settings that have no default. */
     protected Map<String, String> configuration() {
         return Map.of();
     }
@@ -49,18 +50,18 @@ public abstract class ServedPluginContract {
     }
 
     /**
-     * Connects a client to the server. For a transport whose clients do not come by TCP.
+     * Connects a client to the server. Override this for a transport that does not use TCP.
      *
-     * @param clientPort where clients connect, on 127.0.0.1
+     * @param clientPort the client port on 127.0.0.1
      */
     protected ClientLink connect(int clientPort) throws IOException {
         return ClientLink.tcp(new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort));
     }
 
     /**
-     * Looks at what the plugin does in a server that serves; called once, before the server is stopped.
+     * Hook for checking the plugin's behavior in the running server. Called once, before the server is stopped.
      *
-     * @param clientPort where clients connect, on 127.0.0.1
+     * @param clientPort the client port on 127.0.0.1
      */
     protected void whileItServes(int clientPort) throws Exception {}
 

@@ -8,18 +8,19 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every storage does in a server: the built directory is loaded as a server loads it, and what clients were told to be written is there
- * after the server was killed. This is another test than the ones on the class path: the plugin sees only the libraries it brings along.
+ * Contract test for a storage plugin in a real server: the server loads the built directory, and acknowledged writes
+ * survive when the server is killed. Unlike in class path tests, the plugin can access only the libraries that it
+ * bundles.
  *
- * <p>The directory exists once the plugin is packaged; so this runs among the integration tests, after the package phase. It needs a
- * whole server among the libraries of the test: {@code io.zookit:zookit-junit} with scope test.
+ * <p>The directory exists only after the package phase, so run this as an integration test. It requires
+ * {@code io.zookit:zookit-junit}, which supplies the server, as a test dependency.
  */
 public abstract class ServedStorageContract extends ServedPluginContract {
     private static final int ROUNDS = 3;
     private static final int WRITES = 80;
     private static final int UNDER_WAY = 16;
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected ServedStorageContract() {}
 
     @Test
@@ -40,7 +41,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
         }
     }
 
-    /** Kills the server while it has requests to answer. */
+    /** Writes znodes, and kills the server while requests are outstanding. */
     private int writeUntilKilled(ServerProcess server, int before) throws IOException {
         try (SmallClient client = newClient(server)) {
             for (int i = 0; i < WRITES + UNDER_WAY; i++) {

@@ -34,16 +34,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A server in a Java process of its own, with the modules that the class path of the test has, and one plugin from its built directory. */
+/**
+ * A server in a separate Java process, with the modules on the test's class path and one plugin from its built
+ * directory.
+ */
 final class ServerProcess implements AutoCloseable {
     private static final String SERVER = "io.zookit.server";
     private static final String UNDER_TEST = "plugin-under-test";
     private static final String READY = "ready on port ";
-    /** In the place of the port of a server that does not serve. */
+    /** The port value of a server that is not serving. */
     private static final int NONE = -1;
-    /** A module that provides a service with this beginning is a plugin; the next word is its kind. */
+    /** The prefix of the service names that identify a plugin. The next segment is the plugin kind. */
     private static final String CONTRACTS = "io.zookit.spi.";
-    /** The storage for a plugin of another kind, which needs no other library. */
+    /** The storage used when testing other plugin kinds. It needs no libraries. */
     private static final String MEMORY = "memory";
 
     private final Process process;
@@ -66,13 +69,13 @@ final class ServerProcess implements AutoCloseable {
             }
         }
         port = found;
-        // What the plugin prints while it serves belongs to the test, and must not fill the pipe.
+        // Forward the plugin's output to the test, so that the pipe does not fill up.
         Thread printer = new Thread(() -> lines.lines().forEach(System.out::println), "output of a server");
         printer.setDaemon(true);
         printer.start();
     }
 
-    /** Kills a process that does not do in time what a test waits for. */
+    /** Kills the process if an operation that the test waits for times out. */
     private static final class Deadline extends TimerTask implements AutoCloseable {
         static final int SECONDS = 60;
 
@@ -107,10 +110,10 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a server and waits until it serves or has ended.
+     * Starts a server and waits until it is serving or has exited.
      *
-     * @param home its directory, with the plugins of {@link #install}
-     * @param configuration further keys of {@code zoo.cfg}
+     * @param home the server's directory, prepared by {@link #install}
+     * @param configuration additional {@code zoo.cfg} keys
      */
     static ServerProcess start(Path home, Map<String, String> configuration) throws IOException {
         List<String> command = new ArrayList<>(List.of(
@@ -131,14 +134,14 @@ final class ServerProcess implements AutoCloseable {
                 new ProcessBuilder(command).redirectErrorStream(true).start());
     }
 
-    /** Puts the plugins of a server into its directory: the one under test, and what it needs beside that. */
+    /** Installs the plugin under test, and the other plugins that a server requires, in the server's directory. */
     static void install(Path plugin, Path home) throws IOException {
         copy(List.of(plugin), home.resolve("plugins").resolve(UNDER_TEST));
         Set<ModuleReference> underTest = ModuleFinder.of(plugin).findAll();
         Set<String> kinds = underTest.stream()
                 .flatMap(module -> kindsOf(module.descriptor()).stream())
                 .collect(Collectors.toSet());
-        // These can be chosen beside each other.
+        // Several plugins of these kinds can be selected at once.
         kinds.removeAll(Set.of(PluginKind.AUTH.word(), PluginKind.METRICS.word()));
         Set<String> ofServer = withRequired(SERVER).keySet();
         for (ModuleReference module : found().values()) {
@@ -182,7 +185,7 @@ final class ServerProcess implements AutoCloseable {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** A module and all that it needs besides the JDK, by name. */
+    /** Returns a module and its transitive dependencies outside the JDK, by name. */
     private static Map<String, Path> withRequired(String module) {
         Map<String, ModuleReference> modules = found();
         Map<String, Path> needed = new LinkedHashMap<>();
@@ -201,7 +204,7 @@ final class ServerProcess implements AutoCloseable {
         return needed;
     }
 
-    /** The modules of the test, by name. What is no module is not needed. */
+    /** Returns the test's modules by name, ignoring entries that are not modules. */
     private static Map<String, ModuleReference> found() {
         Map<String, ModuleReference> found = new HashMap<>();
         for (String property : List.of("java.class.path", "jdk.module.path")) {
@@ -212,7 +215,7 @@ final class ServerProcess implements AutoCloseable {
                             .forEach(module ->
                                     found.putIfAbsent(module.descriptor().name(), module));
                 } catch (FindException noModule) {
-                    // Such as a jar whose name makes no module's name.
+                    // For example, a jar whose file name does not yield a valid module name.
                 }
             }
         }
@@ -229,7 +232,7 @@ final class ServerProcess implements AutoCloseable {
                                 "there is no whole server among the libraries of this test: add io.zookit:zookit-junit with scope test"));
     }
 
-    /** Whether the server serves. */
+    /** Returns whether the server is serving. */
     boolean isReady() {
         return port != NONE;
     }
@@ -241,12 +244,12 @@ final class ServerProcess implements AutoCloseable {
         return port;
     }
 
-    /** What the process has said until it was ready. */
+    /** Returns the output of the process during startup. */
     String output() {
         return String.join(System.lineSeparator(), output);
     }
 
-    /** Stops the server in order; one that does not end in time is killed, and fails the test. */
+    /** Stops the server gracefully. If it does not exit in time, it is killed and the test fails. */
     int stop() throws IOException {
         try (Deadline deadline = Deadline.kills(process)) {
             process.getOutputStream().close();
@@ -259,7 +262,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Kills the process, and waits until it is gone. */
+    /** Kills the process and waits for it to exit. */
     void kill() {
         process.destroyForcibly().onExit().join();
     }
@@ -269,7 +272,7 @@ final class ServerProcess implements AutoCloseable {
         kill();
     }
 
-    /** What the process runs: a server, until its input ends. */
+    /** The entry point of the child process. Runs a server until standard input is closed. */
     public static void main(String[] args) throws Exception {
         Path home = Path.of(args[0]);
         PluginSource plugins = PluginSource.directories(home.resolve("plugins"));
@@ -293,14 +296,14 @@ final class ServerProcess implements AutoCloseable {
         }
         String chosen = underTest.kind() == PluginKind.AUTH ? "world," + underTest.id() : underTest.id();
         config.set("plugin." + underTest.kind().word(), chosen);
-        // By name: the contracts are built before the server.
+        // Use reflection, because this module is built before the server.
         Class<?> type = Class.forName(SERVER + ".ZookitServer");
         try (AutoCloseable server = (AutoCloseable)
                 type.getMethod("start", Config.class, PluginSource.class).invoke(null, config.build(), plugins)) {
             String address = String.valueOf(type.getMethod("connectString").invoke(server));
             System.out.println(READY + address.substring(address.lastIndexOf(':') + 1));
             while (System.in.read() >= 0) {
-                // The test that started this process still needs the server.
+                // Keep the server running for the test that started this process.
             }
         }
         System.exit(0);

@@ -14,20 +14,20 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What every {@link SessionExpiry} does: no session expires early, none is forgotten, and none is named twice. */
+/** Contract test for a {@link SessionExpiry}: every idle session expires exactly once, and never early. */
 public abstract class SessionExpiryContract {
     @RegisterExtension
     static final BoundedRules RULES = BoundedRules.within(Duration.ofMinutes(1));
 
     private static final long START = 1_000_000;
 
-    /** A contract is extended, with two methods to implement. */
+    /** Constructor for subclasses. */
     protected SessionExpiryContract() {}
 
-    /** A new one that knows no session. */
+    /** Creates an instance that tracks no sessions. */
     protected abstract SessionExpiry create();
 
-    /** How much later than its timeout a session may expire, in milliseconds; 0 for an exact implementation. */
+    /** Returns the maximum delay in milliseconds between a session's timeout and its expiry; 0 if expiry is exact. */
     protected abstract long latenessMillisMax();
 
     private static List<Long> expired(SessionExpiry expiry, long nowMillis) {
@@ -180,7 +180,7 @@ public abstract class SessionExpiryContract {
         }
     }
 
-    /** A random history beside the simplest picture of it: for each session the end of its timeout. */
+    /** A random sequence of operations, checked against a simple model that stores each session's deadline. */
     private final class History {
         private final long seed;
         private final Random random;

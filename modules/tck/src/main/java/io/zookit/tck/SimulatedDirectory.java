@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The names in a directory of a {@link SimulatedDisk}, whose lock guards it: those that are seen, and those that would survive. */
+/** The visible and the durable entries of a directory of a {@link SimulatedDisk}. Guarded by the disk's lock. */
 final class SimulatedDirectory {
-    /** A name that appeared ({@code file}) or went away (null), and, for a rename, the name it replaced. */
+    /** An entry that was added, or removed if {@code file} is null. A rename also carries the old name. */
     record Change(
             Path name,
             @Nullable SimulatedFile file,
@@ -32,7 +32,7 @@ final class SimulatedDirectory {
     private final Map<Path, SimulatedFile> current;
     private final Map<Path, SimulatedFile> durable;
 
-    /** What has reached the disk and was not forced. */
+    /** The changes that have reached the disk but were not forced. */
     private final List<Change> changes = new ArrayList<>();
 
     SimulatedDirectory() {
@@ -44,12 +44,12 @@ final class SimulatedDirectory {
         this.durable = new LinkedHashMap<>(durable);
     }
 
-    /** The files by their names, in the order in which they got them. */
+    /** Returns the files by name, in the order in which the names were assigned. */
     Map<Path, SimulatedFile> files() {
         return current;
     }
 
-    /** Changes a name; the change has yet to {@linkplain #reached reach} the disk. */
+    /** Changes an entry. The change has yet to {@linkplain #reached reach} the disk. */
     void change(Change change) {
         change.applyTo(current);
     }
@@ -58,13 +58,15 @@ final class SimulatedDirectory {
         changes.add(change);
     }
 
-    /** Makes durable the names that have reached the disk. */
+    /** Makes the changes that have reached the disk durable. */
     void force() {
         changes.forEach(change -> change.applyTo(durable));
         changes.clear();
     }
 
-    /** Whether a loss of power leaves all files but the unfinished ones for certain, with their names and bytes. */
+    /**
+     * Returns whether the names and contents of all files, except unfinished ones, are certain to survive power loss.
+     */
     boolean isForced() {
         return changes.stream().allMatch(change -> isUnfinished(change.name()))
                 && durable.entrySet().stream()
@@ -76,9 +78,9 @@ final class SimulatedDirectory {
     }
 
     /**
-     * What the next process finds.
+     * Returns the directory as the next process would find it.
      *
-     * @param copies the copy of each file
+     * @param copies maps each file to its copy
      */
     SimulatedDirectory afterKill(UnaryOperator<SimulatedFile> copies) {
         SimulatedDirectory copy = afterPowerLoss(0, new Random(0), copies);
@@ -92,10 +94,10 @@ final class SimulatedDirectory {
     }
 
     /**
-     * What may be left of it after a loss of power.
+     * Returns a possible state after power loss.
      *
-     * @param keep how likely each change is to have come through
-     * @param survivors what is left of each file
+     * @param keep the probability that each change survives
+     * @param survivors maps each file to its surviving content
      */
     SimulatedDirectory afterPowerLoss(double keep, Random random, UnaryOperator<SimulatedFile> survivors) {
         Map<Path, SimulatedFile> names = new LinkedHashMap<>(durable);

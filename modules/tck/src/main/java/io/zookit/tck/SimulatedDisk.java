@@ -20,13 +20,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that knows what would survive a loss of power: of each file any part, in sectors, of what was written since
- * it was forced, and of each directory any part of what was created, renamed and deleted since it was forced. It can also be full, fail,
- * lie, and be slow: its calls return at once then, and reach the disk one after the other when the test says so ({@link #holdBack}). Safe
- * for all threads.
+ * An in-memory disk that models power loss. Any subset of the sectors written since a file was last forced may survive,
+ * as may any subset of the creations, renames and deletions since a directory was last forced.
+ *
+ * <p>The disk can also be full, fail calls, ignore forces, or be slow. Calls to a slow disk return immediately, and
+ * take effect in order under the test's control ({@link #holdBack}). Thread-safe.
  */
 public final class SimulatedDisk implements DiskCalls {
-    /** Thrown by the call at which the power fails, and by all after it. */
+    /** Thrown by the call at which the power fails, and by all later calls. */
     public static final class PowerCut extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -43,33 +44,33 @@ public final class SimulatedDisk implements DiskCalls {
     private boolean liesAboutForces;
     private boolean liesAboutDirectories;
 
-    /** An empty disk. */
+    /** Creates an empty disk. */
     public SimulatedDisk() {}
 
-    /** Fails the power at the n-th changing call from now on, counted from 1. */
+    /** Fails the power at the n-th modifying call from now, counting from 1. */
     public synchronized void cutPowerAt(int call) {
         failures.cutPowerAt(call);
     }
 
-    /** From the n-th changing call on, counted from 1, there is no space left and no force succeeds. */
+    /** Makes the disk full, and all forces fail, starting at the n-th modifying call from now, counting from 1. */
     public synchronized void failFrom(int call) {
         failures.failFrom(call);
     }
 
     /**
-     * Fails the n-th force of a file from now on, counted from 1, and no other one. Some of what it should have made durable never will be,
-     * though it can be read for as long as the process lives.
+     * Fails only the n-th file force from now, counting from 1. Some of the affected data never becomes durable,
+     * although it stays readable until the process exits.
      */
     public synchronized void failForce(int force, Random random) {
         failures.failForce(force, random);
     }
 
-    /** Takes back the failures that were planned. */
+    /** Cancels the planned failures. */
     public synchronized void stopFailing() {
         failures.stop();
     }
 
-    /** Whether a call has met with {@link #failFrom}. */
+    /** Returns whether the call set with {@link #failFrom} has been reached. */
     public synchronized boolean isFailing() {
         return failures.isFull();
     }
@@ -79,57 +80,62 @@ public final class SimulatedDisk implements DiskCalls {
         return failures.hasFailed();
     }
 
-    /** There is room again, and the locks of who was there before are gone. */
+    /** Cancels the planned failures and releases all file locks. */
     public synchronized void heal() {
         stopFailing();
         locks.clear();
     }
 
-    /** Files are not forced when they are said to be. */
+    /** Makes file forces report success without making data durable. */
     public void lieAboutForces() {
         liesAboutForces = true;
     }
 
-    /** Directories are not forced when they are said to be. */
+    /** Makes directory forces report success without making entries durable. */
     public void lieAboutDirectories() {
         liesAboutDirectories = true;
     }
 
-    /** Sets what is said about the room that is left, in bytes; it bounds nothing. */
+    /** Sets the reported free space in bytes. It is not enforced. */
     public synchronized void usableBytes(long bytes) {
         usableBytes = bytes;
     }
 
-    /** How many changing calls there were. */
+    /** Returns the number of modifying calls so far. */
     public synchronized int calls() {
         return failures.calls();
     }
 
-    /** How often the bytes of a file were forced. */
+    /** Returns the number of file forces so far. */
     public synchronized int forces() {
         return failures.forces();
     }
 
-    /** From here on calls return at once and reach the disk by {@link #letThrough}: until then it is as if they were not made. */
+    /** Queues all further calls. They return immediately, but reach the disk only through {@link #letThrough}. */
     public synchronized void holdBack() {
         slowCalls.holdBack();
     }
 
     /**
-     * Lets calls that were held back reach the disk: one that makes something durable, or all before the next one that does.
+     * Applies queued calls to the disk: either one force, or all calls before the next force.
      *
-     * @return whether more are held back
+     * @return whether more calls are queued
      */
     public synchronized boolean letThrough() {
         return slowCalls.letThrough();
     }
 
-    /** Whether a loss of power right now would for certain leave all files as they are, but for unfinished ones and zeros at an end. */
+    /**
+     * Returns whether all files are certain to survive a power loss now, ignoring unfinished files and trailing zeros.
+     */
     public synchronized boolean isForced() {
         return directories.values().stream().allMatch(SimulatedDirectory::isForced);
     }
 
-    /** What the next process finds after the one that uses this disk was killed. The machine goes on, and forgets nothing. */
+    /**
+     * Returns the disk as the next process finds it if the current one is killed. The machine stays up, so unforced
+     * data remains readable.
+     */
     public synchronized SimulatedDisk afterKill() {
         IdentityHashMap<SimulatedFile, SimulatedFile> copies = new IdentityHashMap<>();
         UnaryOperator<SimulatedFile> copy = file -> copies.computeIfAbsent(file, SimulatedFile::afterKill);
@@ -138,15 +144,15 @@ public final class SimulatedDisk implements DiskCalls {
         return found;
     }
 
-    /** One of the disks that can be found after the power comes back. */
+    /** Returns one of the possible states of the disk after power loss. */
     public synchronized SimulatedDisk afterPowerLoss(Random random) {
         return afterPowerLoss(new double[] {0, 0.1, 0.5, 0.9, 1}[random.nextInt(5)], random);
     }
 
     /**
-     * One of the disks that can be found after the power comes back.
+     * Returns one of the possible states of the disk after power loss.
      *
-     * @param keep how likely it is that something which was not forced has come through: 0 for never, 1 for always
+     * @param keep the probability, from 0 to 1, that an unforced change survives
      */
     public synchronized SimulatedDisk afterPowerLoss(double keep, Random random) {
         IdentityHashMap<SimulatedFile, SimulatedFile> copies = new IdentityHashMap<>();
@@ -158,7 +164,7 @@ public final class SimulatedDisk implements DiskCalls {
         return found;
     }
 
-    /** Changes the byte in the middle of a run of bytes, wherever a file holds it. */
+    /** Finds the given byte sequence in the files and corrupts its middle byte. */
     public synchronized void damage(byte[] content) {
         for (SimulatedDirectory directory : directories.values()) {
             for (SimulatedFile file : directory.files().values()) {
@@ -177,17 +183,17 @@ public final class SimulatedDisk implements DiskCalls {
         file(name).flip(offset);
     }
 
-    /** The bytes of a file as they can be read now. */
+    /** Returns the currently readable content of a file. */
     public synchronized byte[] content(Path name) {
         return file(name).content();
     }
 
-    /** Puts bytes in the place of those of a file, durably. */
+    /** Durably replaces the content of a file. */
     public synchronized void content(Path name, byte[] bytes) {
         file(name).content(bytes);
     }
 
-    /** All files there are, sorted. */
+    /** Returns all files, sorted. */
     public synchronized List<Path> files() {
         List<Path> files = new ArrayList<>();
         directories.values().forEach(directory -> files.addAll(directory.files().keySet()));

@@ -5,7 +5,7 @@ import io.zookit.spi.storage.Storage;
 import java.util.Random;
 import java.util.function.Function;
 
-/** A storage on a {@link SimulatedDisk}: everything can be done to it. */
+/** A fixture for a storage on a {@link SimulatedDisk}. It supports all capabilities. */
 public final class SimulatedDiskFixture implements StorageFixture {
     private final Function<DiskCalls, Storage> newStorage;
     private final Random random = new Random(7);
@@ -15,7 +15,7 @@ public final class SimulatedDiskFixture implements StorageFixture {
     /**
      * Opens a storage on an empty disk.
      *
-     * @param newStorage makes a storage on a disk, not open yet
+     * @param newStorage creates an unopened storage on a disk
      */
     public SimulatedDiskFixture(Function<DiskCalls, Storage> newStorage) {
         this.newStorage = newStorage;

@@ -8,26 +8,26 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a {@link SimulatedDisk}, whose lock guards it: what can be read, what would survive, and what was done in between. Its bytes are
- * copied when they change and not before, so that copies of a disk cost little.
+ * A file of a {@link SimulatedDisk}: its readable content, its durable content, and the changes between them. The
+ * content is copy-on-write, so copying a disk is cheap. Guarded by the disk's lock.
  */
 final class SimulatedFile {
     private static final int SECTOR_BYTES = 512;
 
-    /** A write, or with {@code bytes == null} a cut. */
+    /** A write, or a truncation if {@code bytes} is null. */
     record Change(long offset, byte @Nullable [] bytes) {}
 
     private byte[] current;
     private byte[] durable;
-    /** Whether others have {@link #current} as well. */
+    /** Whether {@link #current} is shared and must be copied before a change. */
     private boolean isShared = true;
-    /** Whether a force has failed: what it should have made durable never will be. */
+    /** Whether a force has failed, so that some data will never become durable. */
     private boolean hasLost;
 
-    /** What has reached the disk and was not forced. */
+    /** The changes that have reached the disk but were not forced. */
     private final List<Change> changes = new ArrayList<>();
 
-    /** A file whose bytes are durable; they are never changed. */
+    /** Creates a file with durable content. The array is never modified. */
     SimulatedFile(byte[] bytes) {
         current = bytes;
         durable = bytes;
@@ -59,7 +59,7 @@ final class SimulatedFile {
         return new Change(offset, bytes);
     }
 
-    /** Cuts; the change has yet to {@linkplain #reached reach} the disk. */
+    /** Truncates the file. The change has yet to {@linkplain #reached reach} the disk. */
     Change truncate(int length) {
         current = Arrays.copyOf(current, length);
         isShared = false;
@@ -70,30 +70,30 @@ final class SimulatedFile {
         changes.add(change);
     }
 
-    /** The bytes as they can be read now, to be given to {@link #force}. */
+    /** Returns the currently readable content, to be passed to {@link #force}. */
     byte[] share() {
         isShared = true;
         return current;
     }
 
     /**
-     * Makes durable what has reached the disk.
+     * Makes the changes that have reached the disk durable.
      *
-     * @param bytes what could be read when that was asked for
+     * @param bytes the readable content at the time the force was requested
      */
     void force(byte[] bytes) {
         durable = hasLost ? withChanges() : bytes;
         changes.clear();
     }
 
-    /** A force fails: some of what it should have made durable is, and the rest never will be. */
+    /** Simulates a failed force: some of the data becomes durable, and the rest never will. */
     void failForce(Random random) {
         durable = survivor(random.nextDouble(), random).durable;
         changes.clear();
         hasLost = true;
     }
 
-    /** Whether a loss of power leaves all bytes for certain, but for zeros at the end. */
+    /** Returns whether all bytes, except trailing zeros, are certain to survive power loss. */
     boolean isForced() {
         for (Change change : changes) {
             if (change.bytes() != null) {
@@ -123,7 +123,7 @@ final class SimulatedFile {
         return indexOf(current, run);
     }
 
-    /** Where a run of bytes begins in others, -1 when it is not there. */
+    /** Returns the index of a byte sequence in an array, or -1 if it is absent. */
     static int indexOf(byte[] bytes, byte[] run) {
         for (int i = 0; i + run.length <= bytes.length; i++) {
             if (Arrays.equals(bytes, i, i + run.length, run, 0, run.length)) {
@@ -133,7 +133,7 @@ final class SimulatedFile {
         return -1;
     }
 
-    /** The bytes with all that has reached the disk. */
+    /** Returns the durable content plus all changes that have reached the disk. */
     private byte[] withChanges() {
         byte[] bytes = durable.clone();
         for (Change change : changes) {
@@ -149,7 +149,7 @@ final class SimulatedFile {
         return bytes;
     }
 
-    /** What the next process finds: all that has reached the disk can be read, and is as durable as before. */
+    /** Returns the file as the next process finds it: data that reached the disk is readable, but no more durable. */
     SimulatedFile afterKill() {
         SimulatedFile copy = new SimulatedFile(durable);
         copy.current = changes.isEmpty() ? durable : withChanges();
@@ -158,9 +158,9 @@ final class SimulatedFile {
     }
 
     /**
-     * What may be left of it after a loss of power.
+     * Returns a possible state after power loss.
      *
-     * @param keep how likely each change is to have come through
+     * @param keep the probability that each change survives
      */
     SimulatedFile survivor(double keep, Random random) {
         if (changes.isEmpty() || keep == 0) {
@@ -173,7 +173,7 @@ final class SimulatedFile {
     private byte[] torn(int newLength, double keep, Random random) {
         int length = durable.length;
         if (random.nextDouble() < keep) {
-            // Some of the length came through, whatever of the data did.
+            // The length may survive in part, independently of the data.
             int grown = newLength - length;
             length = grown <= 0 || random.nextDouble() < keep ? newLength : length + random.nextInt(grown + 1);
         }
@@ -188,7 +188,7 @@ final class SimulatedFile {
             }
         }
         for (int sector = (int) first / SECTOR_BYTES; (long) sector * SECTOR_BYTES < Math.min(end, length); sector++) {
-            // A sector is as it was after some number of the writes, not with one of them left out.
+            // A sector reflects a prefix of the writes; it never skips one.
             int applied = random.nextDouble() < keep ? changes.size() : random.nextInt(changes.size() + 1);
             for (Change change : changes.subList(0, applied)) {
                 byte[] written = change.bytes();

@@ -3,16 +3,19 @@ package io.zookit.tck;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The calls to a {@link SimulatedDisk}, whose lock guards them, on their way to it: at once, or one after the other when the test says so. */
+/**
+ * Applies calls to a {@link SimulatedDisk}, either immediately or in order under the test's control. Guarded by the
+ * disk's lock.
+ */
 final class SlowCalls {
     /**
-     * A call on its way.
+     * A pending call.
      *
-     * @param isForce whether it makes something durable
+     * @param isForce whether the call makes data durable
      */
     private record Call(boolean isForce, Runnable effect) {}
 
-    /** What has not reached the disk yet, oldest first. */
+    /** The calls that have not reached the disk, oldest first. */
     private final Deque<Call> waiting = new ArrayDeque<>();
 
     private boolean holdsBack;
@@ -29,7 +32,7 @@ final class SlowCalls {
         }
     }
 
-    /** Lets one force through, or all that comes before the next one; answers whether more waits. */
+    /** Applies one force, or all calls before the next force, and returns whether more are queued. */
     boolean letThrough() {
         Call first = waiting.pollFirst();
         if (first != null) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A session that creates and reads znodes, with several requests under way. Used by one thread. */
+/** A minimal client that creates and reads znodes with pipelined requests. Not thread-safe. */
 final class SmallClient implements AutoCloseable {
     private static final int SESSION_MILLIS = 30_000;
     private static final int CREATE = 1;
@@ -41,7 +41,7 @@ final class SmallClient implements AutoCloseable {
         return ByteBuffer.wrap(in.readNBytes(in.readInt()));
     }
 
-    /** Asks for a znode; {@link #awaitCreated} has the answer. */
+    /** Sends a create request; {@link #awaitCreated} reads the response. */
     void create(String path, byte[] data) throws IOException {
         byte[] name = path.getBytes(StandardCharsets.UTF_8);
         ByteBuffer request = ByteBuffer.allocate(name.length + data.length + 100);
@@ -57,12 +57,12 @@ final class SmallClient implements AutoCloseable {
         send(frame);
     }
 
-    /** Waits until the oldest request that was not answered is done. */
+    /** Waits for the response to the oldest outstanding request. */
     void awaitCreated() throws IOException {
         answer("create");
     }
 
-    /** The data of a znode. */
+    /** Reads the data of a znode. */
     byte[] read(String path) throws IOException {
         byte[] name = path.getBytes(StandardCharsets.UTF_8);
         ByteBuffer request = ByteBuffer.allocate(Integer.BYTES * 3 + name.length + 1);

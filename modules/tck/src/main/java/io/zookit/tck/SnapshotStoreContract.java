@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link SnapshotStore} does: a snapshot is there as a whole and as it was written, or not at all. */
+/** Contract test for a {@link SnapshotStore}: a snapshot is either complete and unchanged, or absent. */
 public abstract class SnapshotStoreContract extends StorageContract {
-    /** Some file systems have no finer times. */
+    /** The timestamp resolution of the coarsest file systems. */
     private static final long FILE_TIME_MILLIS = 2_000;
 
     private static final byte[] MARKED = LogRecords.record(4711, 64);
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected SnapshotStoreContract() {}
 
     private SnapshotStore snapshots() {
@@ -70,7 +70,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
         assertReadable(8, 20_000);
     }
 
-    /** Older storages do not say it. */
+    /** Older storages do not report the completion time. */
     @Test
     void aSnapshotWasCompletedWhenItWasWrittenIfThatIsSaid() {
         long before = ServerClock.system().wallMillis() - FILE_TIME_MILLIS;

@@ -5,13 +5,13 @@ import java.util.Deque;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Threads of a plugin that do their work when the test says so, and in the test's own thread: the order is the same each time. For threads that
- * wait for no other one.
+ * A deterministic thread factory. Its threads run on the test's own thread, one for each call to {@link #step}.
+ * Suitable only for threads that do not wait for each other.
  */
 public final class SteppedThreads implements ThreadFactory {
     private final Deque<Runnable> started = new ArrayDeque<>();
 
-    /** None was started yet. */
+    /** Creates a factory with no started threads. */
     public SteppedThreads() {}
 
     @Override
@@ -24,12 +24,12 @@ public final class SteppedThreads implements ThreadFactory {
         };
     }
 
-    /** Whether a thread was started that has not done its work. */
+    /** Returns whether a started thread has yet to run. */
     public boolean isWaiting() {
         return !started.isEmpty();
     }
 
-    /** Does the work of the thread that was started first, if there is one. */
+    /** Runs the oldest waiting thread, if there is one. */
     public void step() {
         Runnable work = started.pollFirst();
         if (work != null) {

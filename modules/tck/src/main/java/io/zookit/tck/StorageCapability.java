@@ -1,8 +1,8 @@
 package io.zookit.tck;
 
-/** What a {@link StorageFixture} can do to its storage. Tests that need more are skipped. */
+/** A kind of fault that a {@link StorageFixture} can inject. Tests that need an unsupported one are skipped. */
 public enum StorageCapability {
-    /** {@link StorageFixture#crash}: what was not synced can get lost. */
+    /** {@link StorageFixture#crash}: unsynced data can be lost. */
     CRASH,
     /** {@link StorageFixture#failWrites}. */
     FAIL_WRITES,

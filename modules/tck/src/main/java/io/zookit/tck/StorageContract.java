@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the three contracts of a storage share: a new storage for each test. */
+/** Base class of the three storage contracts. Creates a new storage for each test. */
 abstract class StorageContract {
     @RegisterExtension
     static final BoundedRules RULES = BoundedRules.within(Duration.ofMinutes(5));
@@ -17,9 +17,9 @@ abstract class StorageContract {
     private @Nullable StorageFixture current;
 
     /**
-     * Makes a new, empty and open storage.
+     * Creates a fixture with a new, empty, open storage.
      *
-     * @throws Exception when that fails; the test fails
+     * @throws Exception if the fixture cannot be created, which fails the test
      */
     protected abstract StorageFixture newStorage() throws Exception;
 

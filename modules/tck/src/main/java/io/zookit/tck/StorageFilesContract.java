@@ -27,13 +27,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every storage does that keeps its data in files of this machine, whatever library writes them: it locks them against other servers,
- * and what it has promised survives the loss of power.
+ * Contract test for a storage that keeps its data in local files, written by any library. The storage must lock the
+ * files against other servers, and data that it reported as durable must survive power loss.
  *
- * <p>The power is cut in a second Java process, which stands still at each force and after each promise. Of what was not forced then, any
- * part may be left; the storage has to open that and to have everything promised. Seen are forces by {@code FileChannel}, {@code
- * FileDescriptor} and mapped buffers, and files that are opened to be written through. A library that forces by native code is not seen, and fails.
- * Needs Linux; elsewhere the test is skipped. A storage that writes by {@code io.zookit.disk} has {@link CrashContract}, which tries every call.
+ * <p>The storage runs in a second Java process, which is suspended at each force and after each call that guarantees
+ * durability. At these points an arbitrary part of the unforced data is discarded, and the storage must open the result
+ * with all durable data intact. The test detects forces through {@code FileChannel}, {@code FileDescriptor} and mapped
+ * buffers, and files opened for synchronous writes. It cannot detect forces in native code, so a library that relies on
+ * them fails. The test requires Linux and is skipped elsewhere. A storage that writes through {@code io.zookit.disk}
+ * can use {@link CrashContract}, which covers every call.
  */
 public abstract class StorageFilesContract {
     @RegisterExtension
@@ -46,20 +48,20 @@ public abstract class StorageFilesContract {
     @TempDir
     Path directory = Path.of("");
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected StorageFilesContract() {}
 
-    /** The provider, of a public class with a public constructor, as a server makes it. */
+    /** Returns the provider. As in a server, its class and constructor must be public. */
     protected abstract StorageProvider provider();
 
-    /** Values for settings of the plugin, by name without prefix; the others have their defaults. */
+    /** Returns the plugin's settings by name, without the prefix. Omitted settings have their defaults. */
     protected Map<String, String> settings() {
         return Map.of();
     }
 
     /**
-     * Whether the name of a new file counts as durable only once its directory was forced, as POSIX has it. Say no when the storage relies on
-     * file systems such as ext4 and XFS, where forcing the file does it too.
+     * Returns whether a new file's name is durable only after its directory is forced, as POSIX specifies. Return
+     * {@code false} if the storage relies on file systems such as ext4 and XFS, where forcing the file suffices.
      */
     protected boolean namesNeedForcedDirectory() {
         return true;
@@ -105,7 +107,7 @@ public abstract class StorageFilesContract {
         }
     }
 
-    /** A process that opens the storage and writes a little. */
+    /** Starts a process that opens the storage and writes some data. */
     private Process start(Path place) throws IOException {
         return new ProcessBuilder(
                         StorageProcess.command(List.of(), provider(), settings(), data(place), log(place), 1, 5))
@@ -163,7 +165,7 @@ public abstract class StorageFilesContract {
         }
     }
 
-    /** Cuts the power at each stop of the process, and opens what is left. */
+    /** Simulates power loss each time the process is suspended, and opens the surviving files. */
     private final class PowerCuts implements WatchedProcess.Observer {
         private final CutFolder folder;
         private final long seed;

@@ -4,26 +4,26 @@ import io.zookit.spi.storage.Storage;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** One server's storage and the ground it stands on, under the control of a contract test. Used by one thread. */
+/** One server's storage and its underlying medium, controlled by a contract test. Used by a single thread. */
 public interface StorageFixture extends AutoCloseable {
-    /** What the fixture can do; everything, unless it says otherwise. */
+    /** Returns the faults that this fixture can inject; all of them by default. */
     default Set<StorageCapability> capabilities() {
         return EnumSet.allOf(StorageCapability.class);
     }
 
-    /** The storage that is open now. At the beginning it is new and empty. */
+    /** Returns the currently open storage, which is initially empty. */
     Storage storage();
 
     /**
-     * Closes the storage in order and opens it again.
+     * Closes the storage cleanly and reopens it.
      *
      * @return the new {@link #storage}
      */
     Storage reopen();
 
     /**
-     * Cuts the power: what was synced is still there, of what was not any part may be. Then opens the storage again. It also
-     * heals what {@link #failWrites} has broken.
+     * Simulates power loss and reopens the storage. Synced data survives, with an arbitrary part of the unsynced data.
+     * Also ends the failure caused by {@link #failWrites}.
      *
      * @return the new {@link #storage}
      */
@@ -31,21 +31,21 @@ public interface StorageFixture extends AutoCloseable {
         throw new UnsupportedOperationException("capability CRASH");
     }
 
-    /** From now on nothing can be written and nothing forced. */
+    /** Makes all further writes and forces fail. */
     default void failWrites() {
         throw new UnsupportedOperationException("capability FAIL_WRITES");
     }
 
     /**
-     * Changes a byte of what is stored, below the storage.
+     * Corrupts one stored byte, bypassing the storage.
      *
-     * @param content a run of bytes that was stored once; the byte in its middle is changed
+     * @param content a byte sequence that was stored exactly once; its middle byte is changed
      */
     default void damage(byte[] content) {
         throw new UnsupportedOperationException("capability DAMAGE");
     }
 
-    /** Closes the storage, if it is open, and removes all traces. */
+    /** Closes the storage if it is open, and deletes its data. */
     @Override
     void close();
 }

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A storage in a Java process of its own, with the class path of the test. */
+/** Runs a storage in a separate Java process, with the test's class path. */
 final class StorageProcess {
-    /** What the process prints once the storage is open. */
+    /** The line that the process prints once the storage is open. */
     static final String OPEN = "the storage is open";
 
     private static final int PROVIDER = 0;
@@ -27,10 +27,11 @@ final class StorageProcess {
     private StorageProcess() {}
 
     /**
-     * The command of a process that opens the storage, makes the calls of a workload, and holds the storage until its input ends.
+     * Returns the command for a process that opens the storage, runs a workload, and keeps the storage open until its
+     * standard input is closed.
      *
-     * @param options for Java
-     * @param steps of the workload; 0 for none
+     * @param options the JVM options
+     * @param steps the number of workload steps, which may be 0
      */
     static List<String> command(
             List<String> options,
@@ -60,7 +61,7 @@ final class StorageProcess {
         return command;
     }
 
-    /** What the process runs. */
+    /** The entry point of the child process. */
     public static void main(String[] args) throws IOException, ReflectiveOperationException {
         StorageProvider provider = Class.forName(args[PROVIDER])
                 .asSubclass(StorageProvider.class)
@@ -78,7 +79,7 @@ final class StorageProcess {
                     .run(new CountedStorage(storage, count), Integer.parseInt(args[STEPS]));
             System.out.println(OPEN);
             while (System.in.read() >= 0) {
-                // The process that started this one still needs the storage.
+                // Keep the storage open for the parent process.
             }
         }
     }

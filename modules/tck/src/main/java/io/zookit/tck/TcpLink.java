@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** A TCP socket that does not wait for bytes for ever. */
+/** A TCP socket with a read timeout. */
 final class TcpLink implements ClientLink {
     private static final int TIMEOUT_MILLIS = 30_000;
 

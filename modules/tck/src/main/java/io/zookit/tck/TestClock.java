@@ -5,19 +5,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A clock that stands until a test moves it, for plugins whose answers depend on the time. All methods may be called by any thread. */
+/** A clock that advances only when a test moves it, for plugins whose behavior depends on time. Thread-safe. */
 public final class TestClock implements ServerClock {
     private final long beganMillis;
     private final AtomicLong passedNanos = new AtomicLong();
 
-    /**
-     * @param now the time it shows first
-     */
+    /** @param now the initial time */
     public TestClock(Instant now) {
         beganMillis = now.toEpochMilli();
     }
 
-    /** Lets time pass. */
+    /** Advances the clock. */
     public void forward(Duration time) {
         passedNanos.addAndGet(time.toNanos());
     }

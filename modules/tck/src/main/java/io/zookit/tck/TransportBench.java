@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Everything a test of a transport opens. Closing it checks what must hold after every test. */
+/** Tracks the resources that a transport test opens. Closing it checks the invariants common to all tests. */
 final class TransportBench {
-    /** How long anything that must happen may take on a busy machine, in milliseconds. */
+    /** The timeout for an expected event, in milliseconds. It allows for a busy machine. */
     static final long PATIENCE_MILLIS = 20_000;
 
-    /** How long to look for something that must not happen, in milliseconds. */
+    /** The time to watch for an event that must not occur, in milliseconds. */
     static final long QUIET_MILLIS = 60;
 
     private final Map<String, String> settings;
@@ -30,8 +30,9 @@ final class TransportBench {
     private final List<LoopbackClient> clients = new ArrayList<>();
 
     /**
-     * @param connector how clients come
-     * @param plainTcp whether they come by TCP to the address where the transport is told to listen
+     *
+     * @param connector connects the clients
+     * @param plainTcp whether clients connect by TCP to the address that the transport is given
      */
     TransportBench(Map<String, String> settings, Connector connector, boolean plainTcp) {
         this.settings = settings;
@@ -39,12 +40,12 @@ final class TransportBench {
         this.plainTcp = plainTcp;
     }
 
-    /** How a client comes to a transport. */
+    /** Connects a client to a transport. */
     interface Connector {
         ClientLink connect(InetSocketAddress address) throws IOException;
     }
 
-    /** For rules about the addresses and ports of TCP. */
+    /** Skips a test about TCP addresses and ports if the transport does not use them. */
     void assumePlainTcp() {
         assumeTrue(plainTcp, "this transport does not listen at the host and port that it is given");
     }
@@ -87,7 +88,7 @@ final class TransportBench {
         return client;
     }
 
-    /** Closes clients and transports, then checks that no thread is left and no rule about the order of calls was broken. */
+    /** Closes all clients and transports, then checks for leaked threads and violations of the call order. */
     void close() throws Exception {
         for (LoopbackClient client : clients) {
             client.close();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Rules of the end of a connection and of a transport. That closed() comes exactly once is checked after every test. */
+/** Tests for closing connections and transports. Every test also checks that closed() is called exactly once. */
 interface TransportClosing extends TransportRules {
     @Test
     default void noticesThatTheClientCloses() throws Exception {
@@ -124,7 +124,7 @@ interface TransportClosing extends TransportRules {
         try {
             client.send("def");
         } catch (IOException closedAlready) {
-            // As good.
+            // This outcome is also acceptable.
             client.close();
         }
         served.connection().resumeReading();
@@ -187,7 +187,7 @@ interface TransportClosing extends TransportRules {
         served.awaitNote("d");
         served.assertNoNote();
         assertEquals(false, served.isClosed());
-        // Slowly read, so that the system cannot take it all at once.
+        // The client reads slowly, so the operating system cannot accept everything at once.
         served.connection().send(ByteBuffer.allocate(TransportStopping.MORE_THAN_SOCKETS_HOLD));
         served.assertNoNote();
         client.skip(TransportStopping.MORE_THAN_SOCKETS_HOLD);
@@ -200,7 +200,7 @@ interface TransportClosing extends TransportRules {
 
     @Test
     default void losesNothingThatWasSentBeforeTheClientFinished() throws Exception {
-        // Fits into the receive buffer, so that the end is seen while reading is stopped.
+        // This fits in the receive buffer, so the end of the stream arrives while reading is paused.
         int total = 40_000;
         AtomicInteger taken = new AtomicInteger();
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
@@ -351,7 +351,7 @@ interface TransportClosing extends TransportRules {
             references.add(new WeakReference<>(served.connection(), collected));
         }
         pipeline.forget();
-        // The last one or two may still be named by a buffer that is reused; a leak keeps them all.
+        // A reused buffer may still reference the last one or two connections; a leak retains all of them.
         for (int i = 0; i < references.size() - 2; i++) {
             Reference<? extends Connection> gone = null;
             for (int attempt = 0; attempt < 50 && gone == null; attempt++) {

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What every transport does, seen by real clients: by TCP on the loopback network, or as {@link #connect} says. The rules stand in the interfaces this class joins;
- * besides, each test checks that the calls on the pipeline come in the promised order and on the promised thread, and that no
- * thread is left afterwards.
+ * Contract test for a transport, using real clients that connect by loopback TCP or through {@link #connect}. The tests
+ * are defined in the implemented interfaces. Each test also checks that the pipeline is called in the specified order
+ * and on the specified thread, and that no thread is leaked.
  */
 public abstract class TransportContract
         implements TransportStarting,
@@ -27,31 +27,31 @@ public abstract class TransportContract
 
     private TransportBench bench = new TransportBench(Map.of(), this::connect, true);
 
-    /** For subclasses. */
+    /** Constructor for subclasses. */
     protected TransportContract() {}
 
-    /** What makes the transport. Called once for each transport needed. */
+    /** Returns the provider of the transport. Called once for each transport that a test needs. */
     @Override
     public abstract TransportProvider provider();
 
-    /** Settings by name, beyond the defaults. Short time limits make the tests quick. */
+    /** Returns settings that override the defaults. Short timeouts keep the tests fast. */
     protected Map<String, String> settings() {
         return Map.of();
     }
 
     /**
-     * Connects a client. For a transport whose clients do not come by TCP to the address that {@code start} has returned.
+     * Connects a client. Override this if clients do not connect by TCP to the address that {@code start} returned.
      *
-     * @param address what {@code start} has returned
-     * @throws IOException when no transport listens there
+     * @param address the address that {@code start} returned
+     * @throws IOException if no transport is listening there
      */
     protected ClientLink connect(InetSocketAddress address) throws IOException {
         return ClientLink.tcp(address);
     }
 
     /**
-     * Whether the transport listens at the host and port that it is given. One that takes its place from a setting answers {@code false}, and the
-     * rules about hosts, ports and several transports at once are left out.
+     * Returns whether the transport listens on the host and port that it is given. Return {@code false} if it takes its
+     * endpoint from a setting; the tests of hosts, ports and concurrent transports are then skipped.
      */
     protected boolean plainTcp() {
         return true;

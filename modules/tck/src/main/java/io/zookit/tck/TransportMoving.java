@@ -12,7 +12,10 @@ import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 
-/** Rules of a transport that is to listen elsewhere while it runs. One that cannot do that says so, and goes on. */
+/**
+ * Tests for rebinding a running transport to another address. A transport that cannot rebind must report that and keep
+ * serving.
+ */
 interface TransportMoving extends TransportRules {
     @Test
     default void listensElsewhereAndKeepsItsConnections() throws Exception {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Rules of delivering bytes: none is lost, added or moved; leftovers; the end of the batch. */
+/** Tests for receiving: no bytes are lost, added or reordered; unconsumed bytes are kept; batch ends are signaled. */
 interface TransportReceiving extends TransportRules {
-    /** Echoes frames of a four-byte length and a body, taking only whole ones. */
+    /** Echoes complete frames, each consisting of a four-byte length and a body. */
     ServedConnection.Script ECHO_FRAMES = (served, bytes) -> {
         while (bytes.remaining() >= 4 && bytes.remaining() >= 4 + bytes.getInt(bytes.position())) {
             int length = 4 + bytes.getInt(bytes.position());
@@ -107,7 +107,7 @@ interface TransportReceiving extends TransportRules {
                     due.forEach(served -> served.connection().send(ServedConnection.text("!")));
                     due.clear();
                 });
-        // The answers come from the end of the batch only: with one request in flight, none may be missing.
+        // Responses are sent only at the end of a batch, so with one request in flight no batch end may be missed.
         LoopbackClient client = listen(pipeline).connect();
         for (int i = 0; i < 1_000; i++) {
             client.send("?");
@@ -136,7 +136,7 @@ interface TransportReceiving extends TransportRules {
         }
     }
 
-    /** Runs what may block while the test reads. */
+    /** Runs blocking work on another thread while the test reads. */
     static Thread inBackground(Blocking work) {
         Thread thread = new Thread(
                 () -> {
@@ -152,7 +152,7 @@ interface TransportReceiving extends TransportRules {
         return thread;
     }
 
-    /** Work of a client. */
+    /** A client action that may block. */
     interface Blocking {
         void run() throws Exception;
     }

@@ -2,15 +2,15 @@ package io.zookit.tck;
 
 import io.zookit.spi.transport.TransportProvider;
 
-/** What a set of rules needs to try them. */
+/** The fixture methods that the groups of transport tests share. */
 interface TransportRules {
-    /** What makes the transport. */
+    /** Returns the provider of the transport. */
     TransportProvider provider();
 
-    /** Transports, clients and pipelines of this test. */
+    /** Returns the transports, clients and pipelines of the current test. */
     TransportBench bench();
 
-    /** A transport that listens on a free port, served by a pipeline. */
+    /** Starts a transport on a free port with the given pipeline. */
     default TransportBench.Listening listen(ScriptedPipeline pipeline) {
         return bench().listen(provider(), pipeline);
     }

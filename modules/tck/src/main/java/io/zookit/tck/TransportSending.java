@@ -13,7 +13,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
-/** Rules of sending: copied at once, in order, by any thread, without waiting for a next time. */
+/**
+ * Tests for sending: data is copied immediately and sent in order, from any thread, without waiting for a later event.
+ */
 interface TransportSending extends TransportRules {
     @Test
     default void copiesWhatIsSentAndMovesNothing() throws Exception {
@@ -81,7 +83,7 @@ interface TransportSending extends TransportRules {
         }
     }
 
-    /** Sends two numbers, then lets the other of transport and thread go on. */
+    /** Sends two numbers, then hands over between the transport's thread and the other thread. */
     private static void pass(Connection connection, Transport transport, ExecutorService other, int step, int count) {
         if (step < count) {
             Runnable next = () -> {

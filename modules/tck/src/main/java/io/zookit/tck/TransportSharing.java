@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Rules of sending bytes that never change. A transport may do without: it then sends them as any others. */
+/** Tests for sending immutable bytes. A transport may copy them like any other data. */
 interface TransportSharing extends TransportRules {
     @Test
     default void whatNeverChangesLeavesInOrderWithWhatWasCopied() throws Exception {
@@ -25,7 +25,7 @@ interface TransportSharing extends TransportRules {
         LoopbackClient client = listen(pipeline).connect();
         client.send("?");
         assertArrayEquals(all, client.read(all.length));
-        // From a thread that is not the connection's.
+        // Send from a thread other than the connection's.
         sendInParts(pipeline.next().connection(), all, random);
         assertArrayEquals(all, client.read(all.length));
     }

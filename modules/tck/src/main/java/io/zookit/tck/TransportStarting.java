@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Rules of binding, accepting and running tasks. */
+/** Tests for binding, accepting connections and running tasks. */
 interface TransportStarting extends TransportRules {
     @Test
     default void isATransportWithAnId() {
@@ -81,7 +81,7 @@ interface TransportStarting extends TransportRules {
     default void saysWhichAddressIsNotOfThisMachine() throws Exception {
         bench().assumePlainTcp();
         Transport transport = bench().transport(provider());
-        // Reserved for documentation: no machine has it.
+        // This address is reserved for documentation, so no machine has it.
         InetAddress nobodys = InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, 1});
         InetSocketAddress foreign = new InetSocketAddress(nobodys, 0);
         TransportException failure = assertThrows(
@@ -101,7 +101,7 @@ interface TransportStarting extends TransportRules {
         assertTrue(String.valueOf(failure.getMessage()).contains("no-such-host.invalid"), failure.getMessage());
     }
 
-    /** With no settings there are no keys, and a transport may have no TLS at all. */
+    /** The default settings provide no keys, and a transport need not support TLS at all. */
     @Test
     default void saysThatItCannotServeByTlsAndServesTheOthers() throws Exception {
         Transport transport = bench().transport(provider());

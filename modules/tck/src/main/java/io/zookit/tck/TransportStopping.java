@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Rules of not reading: because the pipeline said so, or because the other side does not read what it is sent. */
+/** Tests for backpressure: reading pauses at the pipeline's request, or when the peer does not read its responses. */
 interface TransportStopping extends TransportRules {
-    /** More than the system's buffers of both sides take. */
+    /** More than the socket buffers of both sides can hold. */
     int MORE_THAN_SOCKETS_HOLD = 24 << 20;
 
-    /** More than the system's buffers and the transport's together may take before reading pauses. */
+    /** More than the socket and transport buffers together may accept before reading pauses. */
     long TAKEN_BYTES_MAX = 48L << 20;
 
     @Test
@@ -141,7 +141,7 @@ interface TransportStopping extends TransportRules {
         served.awaitNote("c");
     }
 
-    /** Waits until the transport knows that the system has taken everything. */
+    /** Waits until the transport reports that all output was handed to the operating system. */
     static void awaitNothingPending(ServedConnection served) {
         long deadline = System.nanoTime() + TransportBench.PATIENCE_MILLIS * 1_000_000;
         while (served.connection().pendingBytes() > 0) {

@@ -13,26 +13,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What a storage does that is set not to force its log, as by {@code forceSync=no}, and makes its file calls through {@link DiskCalls}: a loss of
- * power may cost the last transactions of the newest file, and nothing else. What is left is a beginning of the log, without a hole, and goes on.
+ * Contract test for a storage that is configured not to force its log, as with {@code forceSync=no}, and that performs
+ * its file operations through {@link DiskCalls}. Power loss may lose the last transactions of the newest file, but
+ * nothing else. The remainder must be a gap-free prefix of the log that accepts further appends.
  *
- * <p>Optional: for storages that have such a setting. One that always forces its writes has no use for it, and fails here.
+ * <p>Optional, for storages that have such a setting. A storage that always forces its writes fails this test.
  */
 public abstract class UnforcedLogContract {
     @RegisterExtension
     static final BoundedRules RULES = BoundedRules.within(Duration.ofMinutes(30));
 
     private static final int BODY_BYTES = 400;
-    /** The last one before a new file. */
+    /** The last zxid before the log rolls to a new file. */
     private static final int ROLLED = 20;
 
     private static final int LAST = 50;
     private static final int SEEDS = 300;
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected UnforcedLogContract() {}
 
-    /** Makes a storage on a disk that does not force its log, not open yet. */
+    /** Creates an unopened storage on the given disk, configured not to force its log. */
     protected abstract Storage newStorage(DiskCalls disk);
 
     private Storage openOn(DiskCalls disk) {
@@ -46,7 +47,7 @@ public abstract class UnforcedLogContract {
         storage.log().sync();
     }
 
-    /** Reads everything, which has to be there from the first transaction on. */
+    /** Reads the whole log, which must be contiguous from the first transaction, and returns the last zxid. */
     private static long countedLast(Storage storage) {
         long last = 0;
         try (LogReader reader = storage.log().read(0)) {
@@ -58,7 +59,7 @@ public abstract class UnforcedLogContract {
         return last;
     }
 
-    /** Writes to a disk, has its power fail, and answers how far the log goes then. */
+    /** Writes a log, simulates power loss, and returns the last surviving zxid. */
     private long lastAfterPowerLoss(SimulatedDisk disk, long seed) {
         Storage running = openOn(disk);
         for (long zxid = 1; zxid <= LAST; zxid++) {

@@ -9,11 +9,11 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ValueStore} does: after whatever happens, the old value or the new one is there. */
+/** Contract test for a {@link ValueStore}: after any failure, it holds either the old value or the new one. */
 public abstract class ValueStoreContract extends StorageContract {
     private static final int VALUE_BYTES_MAX = 64 * 1024;
 
-    /** A contract is extended, with one method to implement. */
+    /** Constructor for subclasses. */
     protected ValueStoreContract() {}
 
     private ValueStore values() {

@@ -39,12 +39,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java process that stands still whenever it is about to force something to disk, and after each promise of a {@link CallCount}. It is
- * watched by the interface of debuggers, so whatever Java code writes the files need not know of it. What native code forces by itself is
- * not seen.
+ * A Java process that is suspended before each force to disk, and after each durable call counted by a
+ * {@link CallCount}. It is controlled through the Java Debug Interface, so the code that writes the files needs no
+ * instrumentation. Forces in native code are not detected.
  */
 final class WatchedProcess implements AutoCloseable {
-    /** The classes through which everything in Java is forced, and the methods that do it. */
+    /** The classes and methods through which all Java code forces data to disk. */
     private static final Map<String, String> FORCING = Map.of(
             "sun.nio.ch.FileChannelImpl", "force",
             "java.io.FileDescriptor", "sync",
@@ -54,27 +54,27 @@ final class WatchedProcess implements AutoCloseable {
     private static final String PROMISED = "promised";
     private static final long PATIENCE_MILLIS = 60_000;
     private static final long PAGE_BYTES = 4096;
-    /** From, to, offset in the file, inode: {@code 7f00-7f10 rw-s 00001000 08:01 1234 /path}. */
+    /** Matches start, end, file offset and inode: {@code 7f00-7f10 rw-s 00001000 08:01 1234 /path}. */
     private static final Pattern MAPPING =
             Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) \\S+ (\\p{XDigit}+) \\S+ (\\d+)");
 
     private static final Pattern FLAGS = Pattern.compile("flags:\\s*([0-7]+)");
-    /** {@code O_DSYNC}, which is a part of {@code O_SYNC}: {@code RandomAccessFile} opens with them in its modes rwd and rws. */
+    /** {@code O_DSYNC}, which {@code O_SYNC} includes. {@code RandomAccessFile} uses them in the modes rwd and rws. */
     private static final int WRITTEN_THROUGH = 0x1000;
 
-    /** What happens while the process stands still. */
+    /** Callbacks that run while the process is suspended. */
     interface Observer {
         /**
-         * The process is about to force something, or has promised something; nothing of the force is done yet.
+         * Called before a force takes effect, or after a call that guarantees durability.
          *
-         * @param writtenThrough inodes of files that were opened so that each write to them is durable when it returns
+         * @param writtenThrough the inodes of the files that are open for synchronous writes
          */
         void stopped(int callsBegun, int callsReturned, List<Long> writtenThrough) throws IOException;
 
-        /** A file or a directory is forced. */
+        /** Called when a file or directory is forced. */
         void forced(long inode) throws IOException;
 
-        /** A part of a mapped file is forced. */
+        /** Called when a range of a mapped file is forced. */
         void forced(long inode, long start, long end) throws IOException;
     }
 
@@ -89,15 +89,15 @@ final class WatchedProcess implements AutoCloseable {
         this.observer = observer;
     }
 
-    /** Whether processes can be watched here: files are told apart by what Linux says of a process. */
+    /** Returns whether this platform is supported. Files are identified through the Linux proc file system. */
     static boolean isPossible() {
         return Files.isDirectory(Path.of("/proc/self/fd"));
     }
 
     /**
-     * Starts a process; it stands still until {@link #run}.
+     * Starts a process, which stays suspended until {@link #run} is called.
      *
-     * @param command makes the command from the options Java needs to be watched
+     * @param command builds the command from the JVM options that enable debugging
      */
     static WatchedProcess start(Function<List<String>, List<String>> command, Observer observer) throws IOException {
         ListeningConnector connector = Bootstrap.virtualMachineManager().listeningConnectors().stream()
@@ -128,7 +128,7 @@ final class WatchedProcess implements AutoCloseable {
         }
     }
 
-    /** Lets the process run until it has printed a line, or has ended. */
+    /** Runs the process until it prints the given line or exits. */
     boolean run(String line) throws IOException, InterruptedException {
         FORCING.keySet().forEach(this::watch);
         watch(COUNTING);
@@ -164,7 +164,7 @@ final class WatchedProcess implements AutoCloseable {
         String name = FORCING.getOrDefault(type.name(), PROMISED);
         for (Method method : type.methodsByName(name)) {
             if (method.isNative()) {
-                // No breakpoint is possible there.
+                // A breakpoint cannot be set in this method.
                 MethodEntryRequest request = machine.eventRequestManager().createMethodEntryRequest();
                 request.addClassFilter(type);
                 request.setSuspendPolicy(EventRequest.SUSPEND_ALL);
@@ -194,7 +194,7 @@ final class WatchedProcess implements AutoCloseable {
                 }
                 observer.stopped(counted("begun"), counted("returned"), openFiles(WRITTEN_THROUGH));
                 if (method.isNative()) {
-                    // Which file it is cannot be asked there: every one that is open counts as forced.
+                    // The file cannot be identified here, so treat every open file as forced.
                     for (long inode : openFiles(0)) {
                         observer.forced(inode);
                     }
@@ -207,7 +207,7 @@ final class WatchedProcess implements AutoCloseable {
         }
     }
 
-    /** The inodes of what the process has open with all of these flags. */
+    /** Returns the inodes of the files that the process has open with all the given flags. */
     private List<Long> openFiles(int wanted) throws IOException {
         List<Long> inodes = new ArrayList<>();
         Path descriptors = Path.of("/proc/" + process.pid() + "/fd");
@@ -252,7 +252,7 @@ final class WatchedProcess implements AutoCloseable {
         }
     }
 
-    /** The arguments are the file, the address of the mapping, whether it is memory that keeps its content, start and length. */
+    /** The arguments are the file, the mapping's address, whether it is persistent memory, the start and the length. */
     private void forceMapped(List<Value> arguments) throws IOException {
         long start = ((LongValue) arguments.get(1)).value() + ((LongValue) arguments.get(3)).value();
         long length = ((LongValue) arguments.get(4)).value();
@@ -261,7 +261,7 @@ final class WatchedProcess implements AutoCloseable {
             if (region.lookingAt()) {
                 long from = Long.parseUnsignedLong(region.group(1), 16);
                 if (from <= start && start < Long.parseUnsignedLong(region.group(2), 16)) {
-                    // The system forces whole pages.
+                    // The operating system forces whole pages.
                     long offset = (start - from + Long.parseLong(region.group(3), 16)) & -PAGE_BYTES;
                     observer.forced(Long.parseLong(region.group(4)), offset, offset + length + PAGE_BYTES);
                     return;
@@ -275,7 +275,7 @@ final class WatchedProcess implements AutoCloseable {
         try {
             machine.dispose();
         } catch (VMDisconnectedException ended) {
-            // The process has ended by itself.
+            // The process has already exited.
         }
         process.destroyForcibly();
     }

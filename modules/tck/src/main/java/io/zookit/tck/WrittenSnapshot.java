@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot as a list of what a sink got, one entry for each call: two are equal when they hold the same in the same order. */
+/** Records a snapshot as the list of calls to a sink. Two snapshots are equal if their lists are equal. */
 final class WrittenSnapshot implements SnapshotSink {
     private record Session(long id, int timeoutMillis) {}
 
@@ -41,7 +41,7 @@ final class WrittenSnapshot implements SnapshotSink {
         return calls;
     }
 
-    /** Writes a state that is different for each seed: sessions, nodes of all shapes, then the end. */
+    /** Writes a state derived from the seed: sessions, nodes of all shapes, and the end marker. */
     static void writeRandom(long seed, int nodes, SnapshotSink sink) {
         Random random = new Random(seed);
         for (int i = 0; i < 5; i++) {
@@ -69,7 +69,7 @@ final class WrittenSnapshot implements SnapshotSink {
         return ByteBuffer.wrap(data);
     }
 
-    /** Lists that are equal for equal numbers but are not the same object, of 0 to 3 entries. */
+    /** Returns a new list of 0 to 3 entries. Equal numbers produce equal lists. */
     static List<Acl> someAcl(int number) {
         Acl[] entries = new Acl[number % 4];
         Arrays.setAll(entries, i -> new Acl(1 + (number + i) % 31, new Id("digest", "user" + number + ":" + i)));

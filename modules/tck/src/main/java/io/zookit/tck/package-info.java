@@ -1,6 +1,6 @@
 /**
- * Contract tests. An author of a plugin extends the class of its kind, says how the plugin is made, and runs it as any other test;
- * every rule of the contract's Javadoc that can be seen from outside is tested there.
+ * Contract tests for plugins. Extend the class for your plugin kind, implement its factory methods, and run it like any
+ * other JUnit test. It checks every externally observable rule in the Javadoc of the SPI.
  */
 @NullMarked
 package io.zookit.tck;
