@@ -5,11 +5,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has visitors forgotten who are away, also when no request comes any more. There is a thread for that as long as there are visitors, and
- * nothing but the end of their time wakes it.
+ * Expires idle visitors, even when no further requests arrive. Its thread exists only while there are visitors, and
+ * sleeps until the next one can expire.
  */
 final class Absence implements AutoCloseable {
-    /** What is returned when there are no visitors left. */
+    /** The value that the expiry task returns when no visitors remain. */
     static final long NO_VISITOR = -1;
 
     private final LongSupplier forget;
@@ -19,14 +19,15 @@ final class Absence implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param forget forgets those who are away, and returns after how many milliseconds the next one may be; {@link #NO_VISITOR}
+     *
+     * @param forget expires idle visitors and returns the milliseconds until the next expiry, or {@link #NO_VISITOR}
      */
     Absence(LongSupplier forget, ThreadFactory threads) {
         this.forget = forget;
         this.threads = threads;
     }
 
-    /** There is a visitor. */
+    /** Starts the thread if necessary. Called when there is a visitor. */
     synchronized void watch() {
         if (thread == null && !closed) {
             Thread watching = threads.newThread(this::run);

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Bounds how often an address may try to log in and fail. Any thread. */
+/** Limits the rate of failed logins for each address. Thread-safe. */
 final class Attempts {
     static final int FAILURES_MAX = 10;
     static final long MINUTE_MILLIS = 60_000;
@@ -15,7 +15,7 @@ final class Attempts {
     // Guarded by this.
     private final Map<InetAddress, Failures> failures = new LinkedHashMap<>();
 
-    /** Those of one address since a time. */
+    /** The number of failures from one address since the given time. */
     private record Failures(long sinceMillis, int count) {}
 
     Attempts(ServerClock clock) {

@@ -10,11 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** What the page has done: logins, and changes of znodes by users who may. Their contents are bodies, so that no address and no log has them. */
+/**
+ * Handles the requests that change state: logins, and znode changes by authorized users. Credentials and data are sent
+ * in the request body, so that they appear in no URL or log.
+ */
 final class Changes {
     private static final int OK = 200;
     private static final int CREDENTIALS_BYTES_MAX = 1 << 10;
-    /** What a znode can hold unless the server was told to take more. */
+    /** The server's default limit for znode data. */
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
     private final Visitors visitors;
@@ -74,9 +77,9 @@ final class Changes {
     }
 
     /**
-     * Who may do what with a new znode.
+     * Returns the ACL for a new znode.
      *
-     * @param own whether it is for the user alone, and not for everyone
+     * @param own whether to restrict access to the user instead of allowing everyone
      */
     private static List<Acl> acl(boolean own) {
         return own ? List.of(new Acl(Permissions.ALL, new Id("auth", ""))) : Acl.OPEN_UNSAFE;

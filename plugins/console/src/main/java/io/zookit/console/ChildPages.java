@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The children of znodes in pages, sorted by name. The names of the last lists are kept, so that who scrolls through a long one does not have it
- * read again for each page. Any thread.
+ * Returns the children of a znode in pages, sorted by name. Recent lists are cached, so that scrolling does not reload
+ * a long list for each page. Thread-safe.
  */
 final class ChildPages {
     static final int PAGE_MAX = 500;
@@ -23,13 +23,16 @@ final class ChildPages {
     private final Map<Key, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** What one visitor may read is nothing for another. */
+    /** The key includes the visitor, because visitors have different permissions. */
     private record Key(Visitor visitor, String path) {}
 
     /** A list of children, sorted. */
     private static final class Names {
         private final String[] all;
-        /** Tells it from a list with other names. One that is too long to be kept is another each time, so that only its length counts. */
+        /**
+         * Distinguishes this list from one with other names. A list that is too long to cache is reloaded every time,
+         * so only its length is used.
+         */
         private final int number;
 
         private final long bytes;
@@ -44,10 +47,10 @@ final class ChildPages {
     }
 
     /**
-     * A page.
+     * Returns one page.
      *
-     * @param from the first one; the list is read anew for 0
-     * @param at when it is not empty, the page is the one that has this name, or the place where it would be
+     * @param from the index of the first child; 0 reloads the list
+     * @param at if not empty, selects the page that contains this name or would contain it
      */
     Map<String, Object> page(Visitor visitor, String path, int from, int count, String at) {
         Key key = new Key(visitor, path);
@@ -80,7 +83,7 @@ final class ChildPages {
             Stat stat = stats.next();
             Map<String, Object> child = new LinkedHashMap<>();
             child.put("name", tooLong ? ResponseLimits.abbreviate(name) : name);
-            // One that is gone meanwhile stays in the list until that is read again.
+            // A deleted child stays in the list until the list is reloaded.
             child.put("children", stat == null ? 0 : stat.numChildren());
             child.put("bytes", stat == null ? 0 : stat.dataLength());
             child.put("ephemeral", stat != null && stat.ephemeralOwner() != 0);
@@ -121,7 +124,7 @@ final class ChildPages {
         }
     }
 
-    /** Forgets what a visitor has read. */
+    /** Evicts the lists cached for a visitor. */
     synchronized void forget(Visitor visitor) {
         kept.entrySet().removeIf(entry -> {
             boolean gone = entry.getKey().visitor() == visitor;

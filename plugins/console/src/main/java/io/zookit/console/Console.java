@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The console of one server. It has no port of its own, and is made when it is asked for the first time. */
+/** The console plugin of one server. It has no port of its own, and initializes on the first request. */
 final class Console implements MetricsExporter, PluginPages {
     private final boolean enabled;
     private final OwnPage page;
@@ -23,9 +23,10 @@ final class Console implements MetricsExporter, PluginPages {
     private @Nullable ConsolePages pages;
 
     /**
-     * @param page whose requests are answered
-     * @param writes whether users who have logged in may change znodes
-     * @param threads makes the thread that forgets visitors
+     *
+     * @param page the origin check for requests
+     * @param writes whether logged-in users may change znodes
+     * @param threads creates the thread that expires idle visitors
      */
     Console(boolean enabled, OwnPage page, Users users, boolean writes, ServerClock clock, ThreadFactory threads) {
         this.enabled = enabled;

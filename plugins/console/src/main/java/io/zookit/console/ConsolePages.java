@@ -12,8 +12,8 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page and what its scripts ask for. Whatever a browser gets may load only what is here, and no page of another site may show it, read it or
- * make requests in the name of its reader.
+ * Serves the page and its API. Security headers and origin checks ensure that the page loads only its own resources,
+ * and that other sites cannot frame it, read it or send requests on behalf of its user.
  */
 final class ConsolePages implements AutoCloseable {
     static final String PATH = "/console";
@@ -38,9 +38,10 @@ final class ConsolePages implements AutoCloseable {
     private final Changes changes;
 
     /**
-     * @param page whose requests are answered
-     * @param writes whether users who have logged in may change znodes
-     * @param threads makes the thread that forgets visitors
+     *
+     * @param page the origin check for requests
+     * @param writes whether logged-in users may change znodes
+     * @param threads creates the thread that expires idle visitors
      */
     ConsolePages(
             WatchedServer server, OwnPage page, Users users, boolean writes, ServerClock clock, ThreadFactory threads) {
@@ -51,7 +52,7 @@ final class ConsolePages implements AutoCloseable {
         this.changes = new Changes(visitors);
     }
 
-    /** The answer while the server starts or stops. */
+    /** Returns the response to use while the server is starting or stopping. */
     static PageAnswer closed() {
         return secured(failure(RefusedException.UNAVAILABLE, "the server starts or stops"));
     }

@@ -30,7 +30,7 @@ public final class ConsoleProvider implements MetricsExporterProvider {
             new Setting(
                     "writes", "false", "Whether users who have logged in may change znodes, as far as ACLs let them."));
 
-    /** Called by the loader. */
+    /** Called by the service loader. */
     public ConsoleProvider() {}
 
     @Override

@@ -4,27 +4,27 @@ import io.zookit.spi.metrics.PageRequest;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The cookie of a user. Scripts cannot read it, and a browser sends it for no page of another site. */
+/** The login cookie. Scripts cannot read it, and browsers do not send it with cross-site requests. */
 final class Cookies {
     private Cookies() {}
 
-    /** Browsers do not tell the ports of a host apart, and a host may have several servers. */
+    /** The name includes the port, because cookies are not scoped by port and a host may run several servers. */
     private static String name(PageRequest request) {
         return "zookit-console-" + request.client().localAddress().getPort();
     }
 
-    /** The header that sets it. */
+    /** Returns the header value that sets the cookie. */
     static String set(PageRequest request, String token) {
         return name(request) + "=" + token + "; Path=" + ConsolePages.PATH + "; HttpOnly; SameSite=Strict"
                 + (request.encrypted() ? "; Secure" : "");
     }
 
-    /** The header that removes it. */
+    /** Returns the header value that removes the cookie. */
     static String removed(PageRequest request) {
         return set(request, "") + "; Max-Age=0";
     }
 
-    /** What the browser has sent; {@code null} for nothing. */
+    /** Returns the token that the browser sent, or {@code null} if there is none. */
     static @Nullable String token(PageRequest request) {
         String start = name(request) + "=";
         return Arrays.stream(request.headers().getOrDefault("cookie", "").split(";", -1))

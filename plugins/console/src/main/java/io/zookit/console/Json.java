@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values as JSON without any blank, because lists are long: maps, collections, numbers, booleans, {@code null}, and anything else by its text.
- * A number that a browser would round is a text too.
+ * Writes compact JSON for maps, collections, numbers, booleans and {@code null}. Other objects, and numbers that
+ * JavaScript would round, are written as strings.
  */
 final class Json {
     private static final int FIRST_PRINTABLE = 0x20;
@@ -62,7 +62,7 @@ final class Json {
             if (next == '"' || next == '\\') {
                 text.append('\\').append(next);
             } else if (next < FIRST_PRINTABLE || Character.isSurrogate(next)) {
-                // Half a character would not survive as UTF-8.
+                // An unpaired surrogate cannot be encoded as UTF-8.
                 text.append(String.format("\\u%04x", (int) next));
             } else {
                 text.append(next);

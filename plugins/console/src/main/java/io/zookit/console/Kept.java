@@ -1,22 +1,22 @@
 package io.zookit.console;
 
 /**
- * What is kept of the things that visitors have read, and for how long.
+ * The caches of per-visitor state.
  *
- * @param children lists that are read again when they are asked for again
- * @param searches where they stand, which nothing brings back
+ * @param children child lists, which can be reloaded on demand
+ * @param searches paused searches, which cannot be restored once evicted
  */
 record Kept(ChildPages children, Searches searches) {
     Kept() {
         this(new ChildPages(), new Searches());
     }
 
-    /** The visitor has asked nothing for a while. */
+    /** Releases the reloadable state of an idle visitor. */
     void rests(Visitor visitor) {
         children.forget(visitor);
     }
 
-    /** The visitor does not come back. */
+    /** Releases all state of a visitor that has logged out or expired. */
     void leaves(Visitor visitor) {
         children.forget(visitor);
         searches.forget(visitor);

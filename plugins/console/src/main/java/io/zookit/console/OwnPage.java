@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells requests of the console's own page from those of other sites' pages. Behind a proxy the page has the proxy's name, and a request may have
- * another one as {@code Host}.
+ * The origin check, which distinguishes the console's own requests from cross-site requests. Behind a proxy, the page's
+ * origin is the proxy's name, which may differ from the {@code Host} header.
  *
- * @param names of the page beside that in {@code Host}: in lower case, without a port
+ * @param names the host names allowed in addition to {@code Host}, in lower case and without a port
  */
 record OwnPage(Set<String> names) {
-    /** Reads the names. What is no name of a host is refused by the port, which has the same setting. */
+    /** Reads the host names. The HTTP port reads the same setting and rejects invalid names. */
     static OwnPage of(Settings settings) {
         return new OwnPage(Arrays.stream(settings.text("hostNames").orElse("").split(",", -1))
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
@@ -22,7 +22,10 @@ record OwnPage(Set<String> names) {
                 .collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** Whether the console's page asks, or a program that is no browser. A change has to name its page. */
+    /**
+     * Returns whether a request comes from the console's page or from a non-browser client. A request that changes
+     * state must include its origin.
+     */
     boolean asks(PageRequest request) {
         String site = request.headers().getOrDefault("sec-fetch-site", "none");
         if (!site.equals("same-origin") && !site.equals("none")) {

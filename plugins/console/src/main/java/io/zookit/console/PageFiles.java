@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The page, its style and its scripts, as they stand in the jar. */
+/** Serves the HTML, style sheet and scripts from the jar. */
 final class PageFiles {
     private static final String FIRST = "index.html";
     private static final Map<String, String> TYPES = Map.of(
@@ -20,9 +20,9 @@ final class PageFiles {
     private PageFiles() {}
 
     /**
-     * Answers with a file.
+     * Returns the response for a file.
      *
-     * @param name below the path of the console; empty for the page itself
+     * @param name the name relative to the console's path; empty for the page itself
      */
     static PageAnswer answer(String name) {
         String file = name.isEmpty() ? FIRST : name;

@@ -16,12 +16,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the page asks, each by a name and the parameters of the query. Nothing here changes a znode. */
+/** Handles the page's read-only queries, each identified by a name and query parameters. */
 final class Questions {
-    /** Of a value: what a znode holds unless the server was told to take more. */
+    /** The server's default limit for znode data. */
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
-    /** Of the permissions, in the order in which {@code zkCli.sh} has them, and in that of their bits. */
+    /** The permission letters in the order that {@code zkCli.sh} prints them. */
     private static final String LETTERS = "cdrwa";
 
     private static final String BITS = "rwcda";
@@ -88,7 +88,7 @@ final class Questions {
                 .orElseThrow(() -> new RefusedException(RefusedException.UNKNOWN, "log in to see the znodes"));
     }
 
-    /** The znode that is meant. */
+    /** Returns the validated path parameter. */
     static String path(Map<String, String> parameters) {
         String path = parameters.get("path");
         String problem = ZnodePath.problem(path);
@@ -140,7 +140,10 @@ final class Questions {
         return facts;
     }
 
-    /** Each entry as {@code zkCli.sh} has it: scheme, id and letters. Who may read the data may not always read the ACL. */
+    /**
+     * Formats each ACL entry like {@code zkCli.sh}: scheme, id and permissions. Permission to read the data does not
+     * always include the ACL.
+     */
     private static List<String> acl(Znodes znodes, String path) {
         try {
             return znodes.acl(path).stream().map(Questions::text).toList();
@@ -160,7 +163,7 @@ final class Questions {
         return text.toString();
     }
 
-    /** A search begins with a text, and goes on by its number. */
+    /** Starts a search for a text, or continues the search with the given id. */
     private Map<String, @Nullable Object> search(Visitor visitor, Map<String, String> parameters) {
         if (parameters.containsKey("id")) {
             return kept.searches().goOn(visitor, number(parameters, "id", 0)).next();

@@ -2,7 +2,7 @@ package io.zookit.console;
 
 import io.zookit.model.ErrorCode;
 
-/** A request that is not done. The message is what the page shows. */
+/** Signals a rejected request. The page displays the message. */
 final class RefusedException extends RuntimeException {
     static final int BAD_REQUEST = 400;
     static final int UNKNOWN = 401;
@@ -22,7 +22,7 @@ final class RefusedException extends RuntimeException {
         this.status = status;
     }
 
-    /** What the server has answered instead of doing it. */
+    /** Converts an error code from the server. */
     static RefusedException of(ErrorCode error, String path) {
         return switch (error) {
             case NO_NODE -> new RefusedException(NOT_FOUND, path + " does not exist");

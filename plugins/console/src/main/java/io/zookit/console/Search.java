@@ -69,9 +69,10 @@ final class Search {
     }
 
     /**
-     * @param id tells the searches of a visitor apart
+     *
+     * @param id distinguishes the searches of one visitor
      * @param start the root of the subtree
-     * @param values whether to look into the data too
+     * @param values whether to search the data too
      */
     Search(int id, Znodes znodes, String start, Wanted wanted, boolean values) {
         this.id = id;
@@ -89,7 +90,7 @@ final class Search {
         return heldBytes.get();
     }
 
-    /** Goes on: what it has found in this piece, how many znodes it has seen in all, and whether that was everything. */
+    /** Advances the search. Returns the new matches, the total number of znodes visited, and whether it is complete. */
     synchronized Map<String, Object> next() {
         List<String> found = new ArrayList<>();
         long until = seen + SEEN_PER_PIECE;
@@ -189,7 +190,7 @@ final class Search {
         }
     }
 
-    /** Whether it can be looked at; it may be gone since its name was read, or closed to the visitor. */
+    /** Returns whether a znode could be read. It may have been deleted since it was listed, or be hidden by its ACL. */
     private static boolean isThere(Answer answer, String path) {
         if (answer.error() == ErrorCode.OK.code()) {
             return true;

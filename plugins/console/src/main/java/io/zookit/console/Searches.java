@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The searches that can go on: the last one of each visitor, until the visitor is gone. Of many the one that rested longest makes way, since each
- * holds names it has not looked at yet. Any thread.
+ * Holds the latest search of each visitor, so that it can be continued. Each search holds unvisited names in memory, so
+ * the least recently used ones are evicted when a limit is exceeded. Thread-safe.
  */
 final class Searches {
     static final int SEARCHES_MAX = 8;
@@ -15,7 +15,7 @@ final class Searches {
     private final Map<Visitor, Search> last = new LinkedHashMap<>(16, 0.75f, true);
     private int begun;
 
-    /** Begins a search, which ends the visitor's one before. */
+    /** Starts a search, replacing the visitor's previous one. */
     synchronized Search begin(Visitor visitor, String start, Wanted wanted, boolean values) {
         if (visitor.isGone()) {
             throw new RefusedException(RefusedException.UNKNOWN, "log in to see the znodes");
@@ -36,7 +36,7 @@ final class Searches {
         }
     }
 
-    /** A search that goes on. */
+    /** Returns a search to continue. */
     synchronized Search goOn(Visitor visitor, int id) {
         Search search = last.get(visitor);
         if (search == null || search.id() != id) {
@@ -46,7 +46,7 @@ final class Searches {
         return search;
     }
 
-    /** The visitor is gone. */
+    /** Discards the search of a visitor that has logged out or expired. */
     synchronized void forget(Visitor visitor) {
         last.remove(visitor);
     }

@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with the server of this process. It has neither watches nor ephemeral znodes, so nothing is lost when it ends: it sends no
- * heartbeats, the server ends it when nothing was asked for a while, and the next request begins another one.
+ * An in-process client session. It has no watches or ephemeral znodes, so nothing is lost when it ends. It sends no
+ * pings: the server expires it when it is idle, and the next request opens a new session.
  *
- * <p>Requests may come from any thread, and are answered in order.
+ * <p>Thread-safe. Responses arrive in request order.
  */
 final class ServerSession implements ByteReceiver, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -30,7 +30,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     private static final int SMALL_BYTES = 64;
     /** Responses up to this size, which includes errors and stats, need no budget. */
     private static final int SMALL_FRAME_BYTES = 128;
-    /** The first answer has no header. */
+    /** The pseudo-xid of the connect response, which has no header. */
     private static final int GREETING = 0;
 
     // All guarded by this.
@@ -41,14 +41,14 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
 
     private final Runnable ended;
 
-    /** A request without an answer. */
+    /** An outstanding request. */
     private record Call(int xid, AtomicLong budget, CompletableFuture<Answer> answer) {}
 
     /**
-     * An answer.
+     * A response.
      *
-     * @param error 0 when all is well
-     * @param body what follows the header
+     * @param error the error code, or 0 on success
+     * @param body the bytes after the header
      */
     record Answer(int error, JuteReader body) {
         /** The error of a response that exceeded its budget and was discarded. */
@@ -60,12 +60,12 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     }
 
     /**
-     * Begins a session.
+     * Opens a session.
      *
-     * @param peer who the client is by its address and its certificates
-     * @param ended hears of the end, on a thread that must not wait
-     * @param credentials {@code user:password} for the scheme {@code digest}; {@code null} for a client without
-     * @throws ServerBusyException when the server takes no clients now
+     * @param peer the client's address and certificates
+     * @param ended called when the session ends; must not block
+     * @param credentials {@code user:password} for the {@code digest} scheme, or {@code null} for an anonymous client
+     * @throws ServerBusyException if the server is not accepting clients
      */
     static ServerSession open(WatchedServer server, PeerFacts peer, Runnable ended, byte @Nullable [] credentials) {
         ServerSession session = new ServerSession(ended);
@@ -82,7 +82,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         request.writeInt(TIMEOUT_MILLIS);
         request.writeLong(0);
         request.writeBuffer(new byte[PASSWORD_BYTES]);
-        // Reading goes on where a server without a quorum lets clients read.
+        // Accept read-only mode, so that reads work on a server that allows them without a quorum.
         request.writeBoolean(true);
         request.endFrame(frame);
         calls.add(new Call(GREETING, new AtomicLong(), new CompletableFuture<>()));
@@ -92,7 +92,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
             body.writeInt(0);
             body.writeString("digest");
             body.writeBuffer(credentials);
-            // Credentials that are refused end the session.
+            // If the credentials are rejected, the session ends.
             CompletableFuture<Answer> unused = ask(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
         }
     }
@@ -125,7 +125,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         return answer;
     }
 
-    /** Whether the server has let go of the client. */
+    /** Returns whether the session has ended. */
     synchronized boolean isOver() {
         return end != null;
     }
@@ -154,7 +154,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     private void take(Call call, JuteReader frame) {
         int xid = frame.readInt();
         if (call.xid() == GREETING) {
-            // The first number is the version of the protocol, the second the timeout, which is 0 for no session.
+            // The protocol version is followed by the timeout, which is 0 if no session was created.
             if (frame.readInt() == 0) {
                 end("the server has not begun a session");
             }
@@ -196,7 +196,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         return String.valueOf(end);
     }
 
-    /** Ends the session. The server closes the connection then. */
+    /** Ends the session. The server then closes the connection. */
     @Override
     public void close() {
         CompletableFuture<Answer> unused = ask(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());

@@ -15,11 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The clients, watches, members and numbers of the server, as the admin commands tell them to everyone who reaches their port. */
+/**
+ * Builds the tables of clients, watches, members and metrics. The admin commands expose the same data to anyone who can
+ * reach their port.
+ */
 final class ServerTables {
-    /** More rows are of no use to anyone; a filter finds the others. */
+    /** The row limit of a table. Other rows can be found with a filter. */
     private static final int ROWS_MAX = 10_000;
-    /** Of the sessions that watch one znode. */
+    /** The maximum number of sessions listed for one watched znode. */
     private static final int SESSIONS_MAX = 20;
 
     private static final List<String> OF_CONNECTION = List.of(
@@ -47,9 +50,9 @@ final class ServerTables {
     }
 
     /**
-     * The clients of this server.
+     * Returns the clients of this server.
      *
-     * @param filter a part of the address or of the session's number; empty for all
+     * @param filter a substring of the address or session id; empty for all
      */
     Map<String, @Nullable Object> sessions(String filter) {
         Map<String, @Nullable Object> facts = run("connections");
@@ -67,9 +70,9 @@ final class ServerTables {
     }
 
     /**
-     * The watched znodes.
+     * Returns the watched znodes.
      *
-     * @param filter a part of the path or of the number of a session that watches it; empty for all
+     * @param filter a substring of the path or of a watching session's id; empty for all
      */
     Map<String, @Nullable Object> watches(String filter) {
         Rows rows = new Rows(filter);
@@ -87,7 +90,7 @@ final class ServerTables {
         return rows.facts();
     }
 
-    /** The members that this server knows, and as far as it leads how they follow. */
+    /** Returns the ensemble members and, on the leader, their replication status. */
     Map<String, @Nullable Object> members() {
         Map<String, @Nullable Object> own = run("zabstate");
         Map<Long, Map<String, @Nullable Object>> rows = new TreeMap<>();
@@ -123,7 +126,7 @@ final class ServerTables {
         });
     }
 
-    /** A leader measures for each member how long it takes to acknowledge a transaction, and how much waits to be sent to it. */
+    /** Adds each member's acknowledgment latency and send backlog, which only the leader measures. */
     private void addLag(Map<Long, Map<String, @Nullable Object>> rows) {
         Map<String, String> columns = Map.of(
                 "ack_latency 0.5", "median", "ack_latency 0.99", "slowest", "learner_handler_qp_size 0.5", "queued");
@@ -142,7 +145,7 @@ final class ServerTables {
         }
     }
 
-    /** All numbers there are. */
+    /** Returns all metrics. */
     Map<String, @Nullable Object> metrics() {
         List<Map<String, @Nullable Object>> metrics = new ArrayList<>();
         for (Metric metric : server.metrics()) {
@@ -176,7 +179,7 @@ final class ServerTables {
         return list(value).stream().map(String::valueOf).toList();
     }
 
-    /** The rows that a filter leaves, as many as there may be. */
+    /** Collects the rows that match a filter, up to the row limit. */
     private static final class Rows {
         private final String filter;
         private final List<Map<String, @Nullable Object>> rows = new ArrayList<>();

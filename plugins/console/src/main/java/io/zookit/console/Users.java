@@ -9,23 +9,23 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Who may log in. The scheme {@code digest} takes any user with any password, since it only gives a client an identity; so the configuration
- * says whose identities count here.
+ * The users that may log in. The {@code digest} scheme accepts any user and password, because it only assigns an
+ * identity, so the configuration lists the allowed identities.
  *
- * @param ids {@code user:hash}, as ACLs have them
- * @param algorithm the message digest of the hashes
+ * @param ids {@code user:hash}, as in ACLs
+ * @param algorithm the message digest algorithm of the hashes
  */
 record Users(List<String> ids, String algorithm) {
     /**
-     * Reads them.
+     * Reads the users from the settings.
      *
-     * @throws io.zookit.spi.SettingException when one is no digest id
+     * @throws io.zookit.spi.SettingException if an entry is not a digest id
      */
     static Users of(Settings settings) {
         String algorithm = settings.text("algorithm").orElseThrow();
         String text = settings.text("users").orElse("");
         if (text.isBlank()) {
-            // The first message digest of a process takes its time, and a start has none to give.
+            // Return early, because loading the first message digest would slow down startup.
             return new Users(List.of(), algorithm);
         }
         int hashBytes;
@@ -56,13 +56,13 @@ record Users(List<String> ids, String algorithm) {
         }
     }
 
-    /** The name in credentials of the form {@code user:password}. */
+    /** Returns the user name from credentials of the form {@code user:password}. */
     static String name(String credentials) {
         int colon = credentials.indexOf(':');
         return colon < 0 ? credentials : credentials.substring(0, colon);
     }
 
-    /** Whether credentials are those of a user, in a time that does not tell how much of a hash was guessed. */
+    /** Returns whether the credentials belong to a configured user. Hashes are compared in constant time. */
     boolean have(String credentials) {
         byte[] id = id(credentials).getBytes(StandardCharsets.UTF_8);
         boolean known = false;

@@ -5,7 +5,7 @@ import io.zookit.spi.transport.PeerFacts;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** One who looks at the znodes: a user who has logged in, or a guest. Any thread. */
+/** The web session of a logged-in user or a guest. Thread-safe. */
 final class Visitor implements AutoCloseable {
     private final @Nullable String user;
     private final boolean writes;
@@ -15,10 +15,11 @@ final class Visitor implements AutoCloseable {
     private volatile boolean gone;
 
     /**
-     * @param client where the visitor is
-     * @param credentials {@code user:password}; {@code null} for a guest
-     * @param writes whether this one may change znodes
-     * @param kept what was read for visitors
+     *
+     * @param client the visitor's address and certificates
+     * @param credentials {@code user:password}, or {@code null} for a guest
+     * @param writes whether this visitor may change znodes
+     * @param kept the caches of per-visitor state
      */
     Visitor(WatchedServer server, PeerFacts client, @Nullable String credentials, boolean writes, Kept kept) {
         this.user = credentials == null ? null : Users.name(credentials);
@@ -41,18 +42,18 @@ final class Visitor implements AutoCloseable {
         return znodes;
     }
 
-    /** The visitor has asked something. */
+    /** Records the time of a request. */
     Visitor asksAt(long nowMillis) {
         usedMillis = nowMillis;
         return this;
     }
 
-    /** How long ago that was. */
+    /** Returns the time since the last request. */
     long idleMillis(long nowMillis) {
         return nowMillis - usedMillis;
     }
 
-    /** Whether the visitor does not come back. */
+    /** Returns whether this web session has been closed. */
     boolean isGone() {
         return gone;
     }

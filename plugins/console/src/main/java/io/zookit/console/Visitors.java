@@ -19,17 +19,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a request comes from. A user has a cookie with a number that cannot be guessed; the credentials stay here, in memory. A guest is a browser on
- * this machine, and sees what a client without credentials does. All others see no znodes.
+ * Maps requests to web sessions. A user has a cookie with an unguessable token, and the credentials stay in server
+ * memory. A guest is a browser on the local machine, with the permissions of an anonymous client. No one else can
+ * access znodes.
  *
- * <p>Any thread. The number of both is bounded: who was away longest goes first.
+ * <p>The numbers of users and guests are limited, and the least recently active are evicted first. Thread-safe.
  */
 final class Visitors implements AutoCloseable {
     static final long IDLE_MILLIS = 30 * 60_000;
     private static final int USERS_MAX = 64;
     private static final int GUESTS_MAX = 16;
     private static final int TOKEN_BYTES = 32;
-    /** Names that no other site can have: a page of another site may lead its name here, and then it would be the guest. */
+    /** Host names that no other site can own. This prevents a site from gaining guest access by DNS rebinding. */
     private static final Pattern OWN_NAME =
             Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
@@ -45,16 +46,17 @@ final class Visitors implements AutoCloseable {
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Place, Visitor> guests = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** What the server takes a guest for. */
+    /** The properties that determine a guest's identity on the server. */
     private record Place(InetAddress address, List<X509Certificate> certificates) {}
 
     /** A user at one address. */
     private record Login(Visitor visitor, InetAddress address) {}
 
     /**
+     *
      * @param writes whether users may change znodes
-     * @param kept what was read for visitors
-     * @param threads makes the thread that forgets those who are away
+     * @param kept the caches of per-visitor state
+     * @param threads creates the thread that expires idle visitors
      */
     Visitors(WatchedServer server, Users known, boolean writes, ServerClock clock, Kept kept, ThreadFactory threads) {
         this.server = server;
@@ -71,7 +73,7 @@ final class Visitors implements AutoCloseable {
         return !known.ids().isEmpty();
     }
 
-    /** Who asks; empty for one who has to log in first. */
+    /** Returns the visitor that sent a request, or empty if a login is required. */
     Optional<Visitor> of(PageRequest request) {
         InetAddress address = request.client().remoteAddress().getAddress();
         String token = Cookies.token(request);
@@ -102,9 +104,9 @@ final class Visitors implements AutoCloseable {
     }
 
     /**
-     * Forgets those who have asked nothing for half an hour, and their credentials.
+     * Removes visitors that have been idle for 30 minutes, with their credentials.
      *
-     * @return after how many milliseconds there may be another one; {@link Absence#NO_VISITOR} when there is no visitor
+     * @return the milliseconds until the next expiry, or {@link Absence#NO_VISITOR} if no visitors remain
      */
     long forgetAbsent() {
         long nowMillis = clock.monotonicMillis();
@@ -134,7 +136,7 @@ final class Visitors implements AutoCloseable {
     private static boolean isGuest(PageRequest request) {
         return request.client().remoteAddress().getAddress().isLoopbackAddress()
                 && OWN_NAME.matcher(request.headers().getOrDefault("host", "")).matches()
-                // A proxy on this machine stands for clients elsewhere.
+                // A local proxy forwards requests from remote clients.
                 && !request.headers().containsKey("x-forwarded-for")
                 && !request.headers().containsKey("forwarded");
     }
@@ -187,7 +189,7 @@ final class Visitors implements AutoCloseable {
         return token;
     }
 
-    /** Logs the user of a request out, if there is one. */
+    /** Logs out the user that sent the request, if any. */
     void logOut(PageRequest request) {
         String token = Cookies.token(request);
         Login login;

@@ -4,8 +4,8 @@ import io.zookit.model.ZnodePath;
 import java.util.Locale;
 
 /**
- * What a search looks for. A text is looked for anywhere in a name; one with {@code *} or {@code ?} means the whole name, where these stand for any
- * characters and for one. A text with a slash means the path instead of the name. Case does not count.
+ * A case-insensitive search query. Plain text matches any part of a name. A pattern with {@code *} (any characters) or
+ * {@code ?} (one character) must match the whole name. A query with a slash is matched against the path instead.
  */
 final class Wanted {
     private final String text;
@@ -21,12 +21,12 @@ final class Wanted {
         return wildcards ? matches(called) : called.contains(text);
     }
 
-    /** Whether a value has the text, with its wildcards as they are written. */
+    /** Returns whether a value contains the query text. Wildcards are treated literally. */
     boolean isIn(String value) {
         return value.toLowerCase(Locale.ROOT).contains(text);
     }
 
-    /** Goes back to the last star alone, so that no pattern takes long. */
+    /** Backtracks only to the last star, so that no pattern takes exponential time. */
     private boolean matches(String called) {
         int at = 0;
         int next = 0;

@@ -22,7 +22,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The znodes as one client may see and change them: the server asks their ACLs. Any thread; each request waits for its answer. */
+/**
+ * Reads and changes znodes on behalf of one client, subject to the server's ACL checks. Thread-safe. Each call blocks
+ * until its response arrives.
+ */
 final class Znodes implements AutoCloseable {
     private static final int SMALL_BYTES = 128;
     private static final long PATIENCE_SECONDS = 10;
@@ -35,9 +38,10 @@ final class Znodes implements AutoCloseable {
     private @Nullable ServerSession session;
 
     /**
-     * @param peer where the client is
-     * @param credentials {@code user:password}; {@code null} for a client that has not said who it is
-     * @param rests hears when nothing was asked for a while, on a thread that must not wait
+     *
+     * @param peer the client's address and certificates
+     * @param credentials {@code user:password}, or {@code null} for an anonymous client
+     * @param rests called when an idle session ends; must not block
      */
     Znodes(WatchedServer server, PeerFacts peer, byte @Nullable [] credentials, Runnable rests) {
         this.server = server;
@@ -46,21 +50,21 @@ final class Znodes implements AutoCloseable {
         this.rests = rests;
     }
 
-    /** Data with the facts about its znode. */
+    /** The data and stat of a znode. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Value(byte[] bytes, Stat stat) {}
 
-    /** What hits on a part of the tree that is gone or closed to this client. */
+    /** Returns whether a response reports that the znode is missing or that the client may not read it. */
     static boolean isAbsent(Answer answer) {
         return answer.error() == ErrorCode.NO_NODE.code() || answer.error() == ErrorCode.NO_AUTH.code();
     }
 
-    /** The names of the children, in no order. */
+    /** Returns the names of the children, in no particular order. */
     List<String> children(String path) {
         return answered(ask(OpCode.GET_CHILDREN, pathAndFlag(path)), path).readStrings();
     }
 
-    /** The facts about several znodes, in their order; {@code null} for one that is gone. */
+    /** Returns the stats of several znodes in the given order, with {@code null} for a deleted znode. */
     List<@Nullable Stat> stats(List<String> paths) {
         List<@Nullable Stat> stats = new ArrayList<>();
         for (Answer answer : askAll(OpCode.EXISTS, paths)) {
@@ -81,7 +85,7 @@ final class Znodes implements AutoCloseable {
         return answered(ask(OpCode.GET_ACL, body.toByteArray()), path).readAcls();
     }
 
-    /** Replaces the data, if the version is still that one. */
+    /** Replaces the data if the version matches. */
     Stat set(String path, byte[] data, int version) {
         JuteWriter body = new JuteWriter(SMALL_BYTES + data.length);
         body.writeString(path);
@@ -90,7 +94,7 @@ final class Znodes implements AutoCloseable {
         return answered(ask(OpCode.SET_DATA, body.toByteArray()), path).readStat();
     }
 
-    /** Creates a lasting znode. */
+    /** Creates a persistent znode. */
     void create(String path, byte[] data, List<Acl> acl) {
         JuteWriter body = new JuteWriter(SMALL_BYTES + data.length);
         body.writeString(path);
@@ -100,7 +104,7 @@ final class Znodes implements AutoCloseable {
         answered(ask(OpCode.CREATE, body.toByteArray()), path);
     }
 
-    /** Deletes a znode without children, if the version of its data is still that one. */
+    /** Deletes a childless znode if its data version matches. */
     void delete(String path, int version) {
         JuteWriter body = new JuteWriter(SMALL_BYTES);
         body.writeString(path);

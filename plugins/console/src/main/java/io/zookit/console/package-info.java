@@ -1,4 +1,4 @@
-/** Pages for people: the znodes, clients, members and numbers of a server. */
+/** The web console, which shows the znodes, clients, members and metrics of a server. */
 @NullMarked
 package io.zookit.console;
 
