@@ -83,7 +83,7 @@ class NewPluginsIT {
         try (Server server = Server.start(kit, directory.resolve("session"), lines.toArray(String[]::new))) {
             assertStartNames(server, "session patient: com.example.zookit.patient@1.0.0");
             beginSessionAndGo(server);
-            server.process().awaitLine("session 0x[0-9a-f]+ expired after " + TIMEOUT_MILLIS + " ms");
+            server.process().awaitLine("Session 0x[0-9a-f]+ expired after " + TIMEOUT_MILLIS + " ms");
         }
     }
 

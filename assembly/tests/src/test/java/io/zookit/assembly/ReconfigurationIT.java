@@ -150,13 +150,13 @@ class ReconfigurationIT {
         try (Ensemble ensemble = fourOfWhichThreeAreMembers().startAll()) {
             Member moving = ensemble.member(1);
             reconfigure(ensemble, moving.line("participant", ensemble.member(2).clientPort()), null);
-            String said = moving.process().awaitLine("they go on connecting to");
+            String said = moving.process().awaitLine("Cannot move the client port to");
             assertTrue(said.contains("in use"), said);
             try (Client client = Client.connect(moving.connectString())) {
                 create(client.zk(), "/still");
             }
             ensemble.member(2).kill();
-            moving.process().awaitLine("clients of this server connect to .* now");
+            moving.process().awaitLine("Now listening for clients on");
             try (Client client = Client.connect(ensemble.member(2).connectString())) {
                 create(client.zk(), "/there");
             }

@@ -124,7 +124,7 @@ class SnapshotStreamIT {
             ensemble.filled("/other", 300);
             int leader = ports.get(ensemble.awaitLeader().id());
             String elsewhere = restore(ports.get(ensemble.awaitFollower().id()), snapshot);
-            assertTrue(elsewhere.contains("only the leader restores"), elsewhere);
+            assertTrue(elsewhere.contains("a restore must run on the leader"), elsewhere);
             byte[] damaged = snapshot.clone();
             damaged[damaged.length / 2] ^= 1;
             String refused = restore(leader, damaged);

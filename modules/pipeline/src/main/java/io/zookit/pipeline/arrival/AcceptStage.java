@@ -104,8 +104,8 @@ public final class AcceptStage implements ConnectionHandler {
         if (excess != null) {
             limits.bit(
                     excess,
-                    () -> connection.peer().remoteAddress() + " refused: as many connections "
-                            + (excess == Limit.CONNECTIONS ? "" : "from this address ") + "as there may be");
+                    () -> connection.peer().remoteAddress() + " refused: the number of connections "
+                            + (excess == Limit.CONNECTIONS ? "" : "from this address ") + "is at the limit");
             connection.close();
             return Refused.INSTANCE;
         }

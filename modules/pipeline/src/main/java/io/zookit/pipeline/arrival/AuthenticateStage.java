@@ -164,7 +164,7 @@ public final class AuthenticateStage implements AutoCloseable {
                 verdict = ask();
             } catch (Throwable failure) {
                 // Also catch Error. Otherwise the client would get no result and the thread would be lost.
-                verdict = AuthVerdict.denied("it failed: " + AuthLog.text(failure));
+                verdict = AuthVerdict.denied("the scheme failed: " + AuthLog.text(failure));
             }
             if (decide()) {
                 lane.release(packet.credentials().length);
@@ -190,7 +190,7 @@ public final class AuthenticateStage implements AutoCloseable {
                     ? open.exchange()
                     : scheme.begin(connection.peer());
             if (exchange == null) {
-                return AuthVerdict.denied("it failed: begin gave no exchange");
+                return AuthVerdict.denied("the scheme failed: begin returned null");
             }
             AuthStep step = exchange.step(packet.credentials());
             if (step instanceof AuthStep.Identities proved) {
@@ -205,7 +205,7 @@ public final class AuthenticateStage implements AutoCloseable {
             }
             elsewhere = step instanceof AuthStep.Denied && exchange.sendsElsewhere();
             return AuthVerdict.denied(
-                    step instanceof AuthStep.Denied denied ? denied.reason() : "it failed: step gave no answer");
+                    step instanceof AuthStep.Denied denied ? denied.reason() : "the scheme failed: step returned null");
         }
 
         /** Guards the plugin's validity check, because it runs on the state thread, which must not see exceptions. */
@@ -215,7 +215,8 @@ public final class AuthenticateStage implements AutoCloseable {
                 try {
                     return lasts.getAsBoolean();
                 } catch (Throwable failure) {
-                    log.failed(GuardedScheme.subject(packet.scheme()), "lasts", failure, "the identities have ended");
+                    log.failed(GuardedScheme.subject(packet.scheme()), "lasts", failure,
+                            "the identities are treated as expired");
                     return false;
                 }
             };
@@ -240,7 +241,7 @@ public final class AuthenticateStage implements AutoCloseable {
     void begin(ClientConnection connection, Packet packet) {
         Attempt attempt = new Attempt(connection, packet);
         if (!attempt.begin() && attempt.decide()) {
-            attempt.denied("too many clients wait for it; the connection is closed");
+            attempt.denied("too many authentication requests are pending; the connection is closed");
             connection.transport().close();
         }
     }
@@ -272,7 +273,7 @@ public final class AuthenticateStage implements AutoCloseable {
             Attempt attempt = oldest.getValue();
             if (attempt.decide()) {
                 boolean looked = attempt.looked;
-                attempt.denied((looked ? "no verdict after " : "no thread was free for ") + timeoutMillis
+                attempt.denied((looked ? "timed out after " : "no thread was free for ") + timeoutMillis
                         + " ms; busy threads of the scheme: " + attempt.lane.busy() + " of "
                         + AuthLane.THREADS_MAX);
                 attempt.lane.release(attempt.packet.credentials().length);
@@ -308,7 +309,8 @@ public final class AuthenticateStage implements AutoCloseable {
         lanes.forEach((name, lane) -> {
             try {
                 if (!lane.awaitEnd(endNanos - clock.monotonicNanos())) {
-                    LOG.warn("scheme {} ignores its interrupt; {} threads are left to it", name, lane.busy());
+                    LOG.warn("Authentication scheme {} did not stop when interrupted; abandoning {} threads",
+                            name, lane.busy());
                 }
             } catch (InterruptedException hurry) {
                 Thread.currentThread().interrupt();

@@ -120,8 +120,8 @@ public final class ClientPort implements AutoCloseable {
         } catch (OutOfMemoryError noThread) {
             // The caller is the consensus, which must keep running.
             LOG.error(
-                    "clients cannot connect to {} yet: the system has no thread left. This is tried again when the members change, and at"
-                            + " the next start",
+                    "Cannot listen for clients on {}: unable to create a thread. The server retries at the"
+                            + " next membership change or restart",
                     address,
                     noThread);
         }
@@ -166,7 +166,7 @@ public final class ClientPort implements AutoCloseable {
                 bound = transport.listenAt(address);
             }
             if (!refused.isEmpty()) {
-                LOG.info("clients of this server connect to {} now", bound);
+                LOG.info("Now listening for clients on {}", bound);
                 refused = "";
             }
             return true;
@@ -174,7 +174,7 @@ public final class ClientPort implements AutoCloseable {
             boolean settled = failure.getCause() instanceof UnsupportedOperationException;
             boolean again = text.equals(refused) && address.getPort() == bound.getPort();
             retryMillis = again ? Math.min(2 * retryMillis, SAME_PORT_RETRY_MILLIS_MAX) : RETRY_MILLIS;
-            tell(text, settled ? "" : " until a further try works", failure);
+            tell(text, settled ? "" : " until a retry succeeds", failure);
             return settled;
         } catch (IllegalStateException ended) {
             LOG.debug("the server ends before it listens at {}", text);
@@ -192,7 +192,7 @@ public final class ClientPort implements AutoCloseable {
         if (!text.equals(refused)) {
             refused = text;
             LOG.error(
-                    "the members say that clients of this server connect to {}, but they go on connecting to {}{}: {}",
+                    "Cannot move the client port to {} as the membership requires; still listening on {}{}: {}",
                     text,
                     bound,
                     howLong,

@@ -112,14 +112,14 @@ public final class DecodeStage {
                 return true;
             }
             if (!inFlight.hasRoomFor(length)) {
-                limits.bit(Limit.LARGE_REQUEST_BYTES, () -> "large requests wait for those before them");
+                limits.bit(Limit.LARGE_REQUEST_BYTES, () -> "large requests are delayed until earlier ones complete");
                 connection.starved(true);
                 large.add(connection);
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
             if (!frame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
-                limits.bit(Limit.REQUESTS, () -> "requests wait for those before them");
+                limits.bit(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
                 return starve(connection);
             }
             bytes.position(end);

@@ -69,7 +69,7 @@ public final class AuthLog {
         long left = budgets.computeIfAbsent(kind, unused -> new Budget(linesAMinute))
                 .take(clock.monotonicMillis());
         if (left >= 0) {
-            lines.accept(left == 0 ? line : line + " (" + left + " lines like this were left out before it)");
+            lines.accept(left == 0 ? line : line + " (" + left + " similar messages were suppressed)");
         }
     }
 

@@ -81,7 +81,7 @@ public final class Credentials implements AutoCloseable {
         FutureTask<AuthStep> work =
                 new FutureTask<>(() -> lasting(scheme.begin(client).step(given)));
         if (!lane.execute(work, given.length)) {
-            log.denied(subject, "too many administrators wait for " + subject);
+            log.denied(subject, "Too many admin authentication requests are pending for " + subject);
             return List.of();
         }
         try {
@@ -89,14 +89,15 @@ public final class Credentials implements AutoCloseable {
             if (step instanceof AuthStep.Identities proved) {
                 return proved.ids();
             }
-            String reason = step instanceof AuthStep.Denied denied ? denied.reason() : "it takes more than one step";
+            String reason = step instanceof AuthStep.Denied denied ? denied.reason() :
+                    "multi-step authentication is not supported for admin requests";
             log.denied(subject, client.remoteAddress() + " is denied by " + subject + ": " + reason);
         } catch (ExecutionException failure) {
             log.failed(
                     subject, "step", Objects.requireNonNullElse(failure.getCause(), failure), "the client is denied");
         } catch (TimeoutException late) {
             lane.cancel(work);
-            log.denied(subject, subject + " has no verdict after " + timeoutMillis + " ms");
+            log.denied(subject, subject + " timed out after " + timeoutMillis + " ms");
         } catch (InterruptedException ending) {
             lane.cancel(work);
             Thread.currentThread().interrupt();

@@ -64,7 +64,7 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public boolean expandsAuth() {
-        return ask("expandsAuth", scheme::expandsAuth, false, "auth: does not stand for its identities");
+        return ask("expandsAuth", scheme::expandsAuth, false, "the auth ACL scheme does not expand to its identities");
     }
 
     @Override

@@ -257,7 +257,7 @@ public final class ClientConnection implements Caller, Asker {
         if (proofs.add(verdict.proved(), verdict.lasts())) {
             return true;
         }
-        verdict.log().accept("it has more identities than a client may have");
+        verdict.log().accept("the client exceeds the maximum number of identities");
         return false;
     }
 

@@ -115,15 +115,15 @@ public final class Administration implements StateAccess, AutoCloseable {
                 return new Taken(store, last.zxid());
             }
         }
-        throw new ServerBusyException("no snapshot could be written; the server's log says why");
+        throw new ServerBusyException("the snapshot could not be written; see the server log for the cause");
     }
 
     private boolean want(long zxid) {
         if (!facts.serves()) {
-            throw new ServerBusyException("no snapshot is taken while there is no leader");
+            throw new ServerBusyException("cannot take a snapshot while there is no leader");
         }
         if (!facts.stages().storage().freeSpace().hasRoomFor(Snapshots.dataBytes(facts.state()))) {
-            throw new ServerBusyException("there is too little room on the disk for a snapshot");
+            throw new ServerBusyException("not enough free disk space for a snapshot");
         }
         facts.stages().storage().snapshots().want(zxid);
         return false;
@@ -132,14 +132,14 @@ public final class Administration implements StateAccess, AutoCloseable {
     private static void pause() {
         LockSupport.parkNanos(PAUSE_NANOS);
         if (Thread.currentThread().isInterrupted()) {
-            throw new ServerBusyException("the thread that has asked is ending");
+            throw new ServerBusyException("the calling thread was interrupted");
         }
     }
 
     @Override
     public long restore(Consumer<SnapshotSink> content) {
         if (!restoring.compareAndSet(false, true)) {
-            throw new ServerBusyException("this server is being restored already");
+            throw new ServerBusyException("a restore is already in progress on this server");
         }
         try {
             return new Restoring(inspection, facts, Administration::pause).restore(content);

@@ -56,13 +56,13 @@ final class Restoring {
             long tookMillis = facts.parts().clock().monotonicMillis() - beganMillis;
             statistics.restoreMillis().add(tookMillis);
             LOG.info(
-                    "the data is that of the snapshot, after {} ms and at zxid 0x{}",
+                    "Restored the data from the snapshot in {} ms, at zxid 0x{}",
                     tookMillis,
                     Long.toHexString(zxid));
             return zxid;
         } catch (RuntimeException failure) {
             statistics.restoreFailures().incrementAndGet();
-            LOG.warn("the data was not restored from a snapshot: {}", failure.getMessage());
+            LOG.warn("Failed to restore the data from a snapshot: {}", failure.getMessage());
             throw failure;
         }
     }
@@ -77,7 +77,7 @@ final class Restoring {
         SnapshotTree loading = new SnapshotTree(new DataTree(options), heap - ownBytes);
         content.accept(loading);
         DataTree wanted = loading.finish();
-        LOG.info("restoring {} znodes from a snapshot; all sessions end", wanted.nodeCount());
+        LOG.info("Restoring {} znodes from a snapshot; closing all sessions", wanted.nodeCount());
         Deque<Long> sessions = new ArrayDeque<>();
         inspection.ask(() -> {
             facts.state().sessions().forEach(session -> sessions.add(session.id()));
@@ -100,8 +100,8 @@ final class Restoring {
             }
         }
         throw new ServerBusyException(
-                "clients write to this server while it is restored, so that its data is neither theirs nor that"
-                        + " of the snapshot. Keep them out, and restore again");
+                "clients wrote to this server during the restore, so the data is a mix of their writes and"
+                        + " the snapshot. Block client access and restore again");
     }
 
     /** Runs a step on the state thread repeatedly until it returns false. */
@@ -121,11 +121,12 @@ final class Restoring {
     private void requireLead() {
         if (!facts.role().leads()) {
             throw new ServerBusyException(
-                    "only the leader restores, and every member has the data then; this server is none: "
+                    "a restore must run on the leader, which replicates the data to every member; the mode"
+                            + " of this server is: "
                             + facts.mode());
         }
         if (facts.stages().storage().freeSpace().isLow()) {
-            throw new ServerBusyException("there is too little room on the disk to restore");
+            throw new ServerBusyException("not enough free disk space to restore");
         }
     }
 

@@ -61,13 +61,14 @@ public final class FreeSpaceStep {
         low = usableBytes - reservedBytes < floorBytes;
         if (low && !before) {
             LOG.error(
-                    "{}: {} bytes of room left, the floor is {} (limits.freeSpaceFloorBytes); writes are refused until"
-                            + " there is more. Make room on the disk",
+                    "Low disk space in {}: {} bytes free, the minimum is {} (limits.freeSpaceFloorBytes)."
+                            + " Writes are rejected until disk space is freed",
                     storage.location(),
                     usableBytes - reservedBytes,
                     floorBytes);
         } else if (before && !low) {
-            LOG.info("{}: {} bytes of room again; writes go on", storage.location(), usableBytes);
+            LOG.info("Disk space recovered in {}: {} bytes free; accepting writes again",
+                    storage.location(), usableBytes);
         }
     }
 
@@ -83,8 +84,8 @@ public final class FreeSpaceStep {
         boolean fits = floorBytes == 0 || usableBytes - (low ? floorBytes / 2 : floorBytes) >= snapshotBytes;
         if (!fits && !snapshotPutOff) {
             LOG.warn(
-                    "{}: a snapshot of about {} bytes is put off, because {} bytes of room are left"
-                            + " and the floor is {} (limits.freeSpaceFloorBytes)",
+                    "Postponing a snapshot in {}: it needs about {} bytes, {} bytes are free and the"
+                            + " minimum is {} (limits.freeSpaceFloorBytes)",
                     storage.location(),
                     snapshotBytes,
                     usableBytes,

@@ -41,7 +41,8 @@ public final class ReadOnlyStep {
         if (millis >= beginMillis) {
             beginMillis = Long.MAX_VALUE;
             role.readOnly(true);
-            LOG.warn("there is no leader: clients that want to read only are served, others are not");
+            LOG.warn("Entering read-only mode because there is no leader; only clients that allow read-only mode are"
+                    + " served");
         }
     }
 

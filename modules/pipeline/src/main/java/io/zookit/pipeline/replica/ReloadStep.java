@@ -63,7 +63,7 @@ public final class ReloadStep {
         requests.propose().restart(recovered.lastZxid());
         requests.commit().restart(recovered.lastZxid());
         snapshots.restart(recovered.replayed(), recovered.replayedBytes());
-        LOG.info("state built anew: {}", recovered.text());
+        LOG.info("Reloaded the state from storage: {}", recovered.text());
         consensus.stateReloaded();
     }
 }

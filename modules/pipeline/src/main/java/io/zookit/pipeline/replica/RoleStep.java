@@ -219,7 +219,8 @@ public final class RoleStep {
         sessions.end();
         ended.run();
         letClientsGo(
-                "they cannot wait for another leader", connection -> !lastRoleFenced || !sessions.mayGoOn(connection));
+                "their connections cannot be kept across the election",
+                        connection -> !lastRoleFenced || !sessions.mayGoOn(connection));
         lookForLeader(sinceMillis);
     }
 
@@ -250,7 +251,7 @@ public final class RoleStep {
     private void endReadOnly() {
         if (readOnly.end()) {
             sessions.end();
-            letClientsGo("they can write again, at a server with a leader", connection -> true);
+            letClientsGo("read-only mode has ended", connection -> true);
         }
     }
 
@@ -264,7 +265,7 @@ public final class RoleStep {
             }
         }
         if (clients > 0) {
-            LOG.info("{} clients are let go: {}", clients, reason);
+            LOG.info("Disconnected {} clients: {}", clients, reason);
         }
     }
 
@@ -286,7 +287,7 @@ public final class RoleStep {
      */
     void lookAnew() {
         endReadOnly();
-        endWait("the state is replaced by a newer one");
+        endWait("the server state is being reloaded");
         lookForLeader(clock.monotonicMillis());
     }
 }

@@ -80,7 +80,8 @@ public final class AdmitStep {
         if (nowNanos - request.receivedNanos() > waitNanosMax && mayBeDropped(request)) {
             listener.bit(
                     Limit.WAITING_TIME,
-                    () -> connection.peer().remoteAddress() + ": a request had waited too long; not carried out");
+                    () -> connection.peer().remoteAddress() +
+                            ": a request was not executed because it was queued for too long");
             return request.refused(ErrorCode.THROTTLED_OP);
         }
         if (freeSpace.isLow() && request instanceof WriteRequest<?> write && write.grows()) {
@@ -111,7 +112,7 @@ public final class AdmitStep {
     private void turnAway(ClientConnection connection, Request request) {
         listener.bit(
                 Limit.PROOF,
-                () -> connection.peer().remoteAddress() + " closed: it has to authenticate by one of "
+                () -> connection.peer().remoteAddress() + " closed: the client must authenticate with one of "
                         + requiredSchemes);
         replies.reply(connection, request.xid(), 0, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
         replies.close(connection);
@@ -136,7 +137,7 @@ public final class AdmitStep {
         listener.bit(
                 Limit.STALE,
                 () -> connection.peer().remoteAddress()
-                        + ": a request that its client no longer waits for was dropped");
+                        + ": a stale request was dropped");
         connection.letGo();
         replies.close(connection);
     }

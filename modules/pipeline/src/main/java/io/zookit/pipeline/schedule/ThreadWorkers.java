@@ -72,7 +72,7 @@ public final class ThreadWorkers implements Workers {
                 }
             }
         } catch (RuntimeException | Error bug) {
-            LOG.error("the thread {} ends", role, bug);
+            LOG.error("Thread {} terminated unexpectedly", role, bug);
         } finally {
             busy.remove(told);
         }

@@ -89,7 +89,8 @@ public final class ConnectStep {
         }
         if (request.lastZxidSeen() > Math.max(state.tree().lastZxid(), role.epochZxid())) {
             LOG.info(
-                    "{} has seen zxid 0x{}, we are at 0x{}; closed, so that it finds a server as new as itself",
+                    "Refusing the connection from {}: the client has seen zxid 0x{}, but this server is at"
+                            + " 0x{}. The client must try another server",
                     connection.peer().remoteAddress(),
                     Long.toHexString(request.lastZxidSeen()),
                     Long.toHexString(state.tree().lastZxid()));

@@ -171,7 +171,7 @@ public final class LocalSessionStep {
         session.markClosing();
         state.localSessions().remove(sessionId);
         statistics.countSessionExpired();
-        LOG.info("local session 0x{} expired after {} ms", Long.toHexString(sessionId), session.timeoutMillis());
+        LOG.info("Local session 0x{} expired after {} ms", Long.toHexString(sessionId), session.timeoutMillis());
         ClientConnection connection = session.connection();
         if (connection != null) {
             replies.close(connection);

@@ -126,7 +126,8 @@ public final class SessionStep {
         }
         if (ttlOwners > 0) {
             LOG.warn(
-                    "there are TTL znodes, and extendedTypesEnabled is not true: they are treated as ephemerals, and stay");
+                    "Found TTL znodes, but extendedTypesEnabled is not true; they are treated as ephemeral"
+                            + " znodes and do not expire");
         }
     }
 
@@ -163,7 +164,8 @@ public final class SessionStep {
 
     /** Rejects an attempt to resume a session that has ended or whose password is wrong, and closes the connection. */
     void refuse(ClientConnection connection, long sessionId) {
-        LOG.info("{} may not resume session 0x{}", connection.peer().remoteAddress(), Long.toHexString(sessionId));
+        LOG.info("Refusing the request from {} to resume session 0x{}: the session has ended or the password is"
+                + " wrong", connection.peer().remoteAddress(), Long.toHexString(sessionId));
         replies.connected(connection, ConnectResponse.refused());
         replies.close(connection);
     }
@@ -381,7 +383,7 @@ public final class SessionStep {
                 leases.revoke(session.connection());
             }
             statistics.countSessionExpired();
-            LOG.info("session 0x{} expired after {} ms", Long.toHexString(sessionId), session.timeoutMillis());
+            LOG.info("Session 0x{} expired after {} ms", Long.toHexString(sessionId), session.timeoutMillis());
         } else if (state.pending().ephemerals(sessionId).isEmpty()) {
             // The client closed the session while this expiry waited for credits.
             return;

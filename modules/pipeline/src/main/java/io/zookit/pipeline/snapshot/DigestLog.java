@@ -59,8 +59,10 @@ public final class DigestLog {
     public void compare(long zxid, LoggedTxn.Digest recorded, long digest) {
         if (enabled && comparison.comesApart(recorded, digest)) {
             LOG.error(
-                    "after {} the tree here is another than the leader's: digest {}, the leader's {}. One of them gives wrong answers;"
-                            + " hash of the other servers says which one. Empty its directories: it gets everything from a leader",
+                    "Digest mismatch at zxid {}: local {}, leader {}. One of the two servers returns"
+                            + " incorrect data. Run the hash command on every server to find the one that diverged."
+                            + " Stop that server, back up and clear its data directories, and restart it to"
+                            + " resynchronize from the leader",
                     Zxid.text(zxid),
                     Long.toUnsignedString(digest),
                     Long.toUnsignedString(recorded.value()));

@@ -53,8 +53,9 @@ public final class SnapshotTree implements SnapshotSink {
         }
         if (bytesOf(tree) > bytesMax) {
             throw new ServerBusyException(
-                    "the snapshot needs more memory than there is beside the data of this server: " + bytesMax
-                            + " bytes. Nothing has changed; give Java a larger heap (-Xmx)");
+                    "the snapshot does not fit in the heap that is available in addition to this server's"
+                            + " data: " + bytesMax
+                            + " bytes. Nothing has changed; increase the Java heap size (-Xmx)");
         }
     }
 
@@ -70,7 +71,7 @@ public final class SnapshotTree implements SnapshotSink {
      */
     public DataTree finish() {
         if (!ended) {
-            throw new CorruptStorageException("the snapshot ends too early");
+            throw new CorruptStorageException("the snapshot is truncated");
         }
         try {
             loader.finish(0);

@@ -198,13 +198,13 @@ class AuthenticateStageTest {
     void whateverASchemeThrowsDeniesAtOnceAndHidesTheMessage() throws InterruptedException {
         send(client(), "throws", "exception");
         assertEquals(
-                "it failed: java.lang.IllegalStateException at ",
+                "the scheme failed: java.lang.IllegalStateException at ",
                 String.valueOf(verdict().reason()).replaceFirst("(?<= at ).*", ""));
         send(client(), "throws", "error");
         String reason = String.valueOf(verdict().reason());
         assertTrue(reason.contains("StackOverflowError at ") && !reason.contains("secret"), reason);
         send(client(), "silent", "x");
-        assertEquals("it failed: begin gave no exchange", verdict().reason());
+        assertEquals("the scheme failed: begin returned null", verdict().reason());
         send(client(), "gone", "x");
         assertEquals("there is no such scheme", verdict().reason());
     }

@@ -35,7 +35,7 @@ class AuthLogTest {
         assertTrue(lines.get(0).endsWith("; denied"), lines.get(0));
         clock.forward(60_000);
         broken.matches("alice", "s3cret");
-        assertTrue(lines.get(1).endsWith("; denied (4 lines like this were left out before it)"), lines.get(1));
+        assertTrue(lines.get(1).endsWith("; denied (4 similar messages were suppressed)"), lines.get(1));
         assertFalse(lines.toString().contains("s3cret"), lines::toString);
     }
 
