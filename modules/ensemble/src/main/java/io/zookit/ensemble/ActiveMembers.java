@@ -54,7 +54,7 @@ final class ActiveMembers {
     /** Activates a new membership. */
     void change(Membership next) {
         LOG.info(
-                "the servers of the ensemble are {}, version {}",
+                "Ensemble membership is {}, version {}",
                 next.members().keySet(),
                 Long.toHexString(next.version()));
         Membership before = known;

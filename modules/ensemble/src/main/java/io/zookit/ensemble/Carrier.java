@@ -169,7 +169,7 @@ final class Carrier implements ZabEffects {
         mode = word(role);
         transfer.roleChanged(role);
         if (role == Role.LOOKING) {
-            LOG.info("looking for a leader");
+            LOG.info("Looking for a leader");
         } else {
             LOG.info("{} in epoch {}, the leader is server {}", mode, epoch, leader);
             missing.isOver();
@@ -268,7 +268,7 @@ final class Carrier implements ZabEffects {
 
     @Override
     public void stopped(String reason) {
-        LOG.error("this server takes part in the ensemble no more: {}", reason);
+        LOG.error("This server has stopped participating in the ensemble: {}", reason);
         mode = "stopped";
         replica.stopped(reason);
     }

@@ -46,8 +46,8 @@ final class CopiedData {
         }
         return "this server's data was copied from another host: the members stored with it are " + hosts(stored)
                 + ", and the configuration names " + hosts(configured)
-                + ". Nothing was changed. To begin a new ensemble with the copies, run zkTool.sh members --replace zoo.cfg on each of its"
-                + " hosts, then start the servers";
+                + ". Nothing was changed. To create a new ensemble with the copies, run zkTool.sh members"
+                        + " --replace zoo.cfg on each of its hosts, then start the servers";
     }
 
     private boolean isCopied(boolean listensEverywhere) {

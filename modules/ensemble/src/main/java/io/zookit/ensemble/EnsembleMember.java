@@ -61,7 +61,8 @@ public final class EnsembleMember implements EnsembleConsensus {
     public void start(Replica server, long lastZxid) {
         if (!(server instanceof EnsembleReplica replica)) {
             throw new IllegalStateException(
-                    "this server's pipeline runs alone and cannot be a member of an ensemble; choose plugin.consensus=single");
+                    "this server's pipeline is standalone and cannot be a member of an ensemble; choose"
+                            + " plugin.consensus=single");
         }
         Running started = assemble(replica);
         running = started;

@@ -43,7 +43,7 @@ final class MemberChanges {
     MembershipAnswer answer(MembershipRequest request, long zxid) {
         MembershipAnswer answer = checked(request, zxid);
         if (answer instanceof MembershipAnswer.Refused refused) {
-            LOG.info("the members of the ensemble stay as they are: {}", refused.reason());
+            LOG.info("Rejected a reconfiguration: {}", refused.reason());
         }
         return answer;
     }
@@ -52,12 +52,13 @@ final class MemberChanges {
         if (!enabled) {
             return new MembershipAnswer.Refused(
                     ErrorCode.RECONFIG_DISABLED,
-                    "reconfiguration is switched off; reconfigEnabled=true switches it on");
+                    "reconfiguration is disabled; set reconfigEnabled=true to enable it");
         }
         Standing now = standing.now();
         if (proposed > now.membership().version() && Zxid.epoch(proposed) == Zxid.epoch(zxid)) {
             return new MembershipAnswer.Refused(
-                    ErrorCode.RECONFIG_IN_PROGRESS, "the change of " + Zxid.text(proposed) + " is under way");
+                    ErrorCode.RECONFIG_IN_PROGRESS, "the reconfiguration at zxid "
+                            + Zxid.text(proposed) + " is in progress");
         }
         MembershipChange change =
                 new MembershipChange(request.joining(), request.leaving(), request.members(), request.fromVersion());

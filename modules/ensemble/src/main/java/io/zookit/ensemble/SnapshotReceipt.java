@@ -28,7 +28,7 @@ final class SnapshotReceipt implements Incoming {
     private final SnapshotIntake intake = new SnapshotIntake();
     private @Nullable SnapshotWriter writer;
     private @Nullable WrittenZnodes znodes;
-    private String reason = "the link has ended";
+    private String reason = "the connection was closed";
     private boolean storageFailed;
 
     /**
@@ -69,7 +69,8 @@ final class SnapshotReceipt implements Incoming {
             if (history.newestSnapshot() > zxid) {
                 throw new StorageException(
                         storage.location() + ": there is a snapshot newer than the leader's, " + Zxid.text(zxid)
-                                + "; empty this server's directories, it gets everything from the leader",
+                                + "; clear this server's data directories and restart the server to"
+                                        + " resynchronize from the leader",
                         null);
             }
             SnapshotWriter begun = storage.snapshots().write(zxid);
@@ -84,7 +85,7 @@ final class SnapshotReceipt implements Incoming {
         if (!written.found() && history.hasWrittenZnodes()) {
             // The leader has lost its data and does not implement the commit floor.
             bridge.report(ZabNode::snapshotWithoutData);
-            throw new IOException("no client has ever written to it, and this server has data that clients wrote");
+            throw new IOException("the snapshot contains no client data, but this server has client data");
         }
     }
 
@@ -116,7 +117,7 @@ final class SnapshotReceipt implements Incoming {
     private IOException failure(RuntimeException e) {
         storageFailed = true;
         bridge.failed(e);
-        return new IOException("the leader's snapshot cannot be kept", e);
+        return new IOException("cannot store the leader's snapshot", e);
     }
 
     @Override
@@ -130,7 +131,7 @@ final class SnapshotReceipt implements Incoming {
             bridge.failed(e);
         }
         if (!storageFailed) {
-            LOG.warn("the leader's snapshot of {} did not come to its end: {}", Zxid.text(zxid), reason);
+            LOG.warn("Failed to receive the leader's snapshot at zxid {}: {}", Zxid.text(zxid), reason);
             bridge.report(ZabNode::snapshotAbandoned);
         }
     }

@@ -55,7 +55,7 @@ final class StateTransfer {
         if (newest != 0 && newest == damagedZxid) {
             takeSnapshot(name, Math.max(newest, atLeastZxid));
         } else if (newest >= atLeastZxid && newest != 0) {
-            LOG.info("sending the snapshot of {} to {}", Zxid.text(newest), link.peer());
+            LOG.info("Sending snapshot at zxid {} to {}", Zxid.text(newest), link.peer());
             link.send(new SnapshotSending(storage.snapshots(), bridge, name, newest, zxid -> damagedZxid = zxid));
         } else if (atLeastZxid == 0) {
             // There is no snapshot, so the log is complete. Send the initial state; the log follows.
@@ -96,7 +96,7 @@ final class StateTransfer {
             bridge.report(ZabNode::snapshotAbandoned);
             return;
         }
-        LOG.info("taking the snapshot of {} from {}", Zxid.text(zxid), link.peer());
+        LOG.info("Receiving snapshot at zxid {} from {}", Zxid.text(zxid), link.peer());
         link.receive(new SnapshotReceipt(storage, history, bridge, link, zxid));
     }
 }

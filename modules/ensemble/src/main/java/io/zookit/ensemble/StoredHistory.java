@@ -120,7 +120,8 @@ public final class StoredHistory {
             return new long[] {Long.parseUnsignedLong(words[0], HEX), Long.parseUnsignedLong(words[1], HEX)};
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
             throw new CorruptStorageException(storage.location() + ": the value " + COMMITTED
-                    + " does not hold two hexadecimal numbers. Replace this server's data by that of an empty server");
+                    + " does not contain two hexadecimal numbers. Clear this server's data directories and"
+                            + " restart the server to resynchronize from the leader");
         }
     }
 
@@ -146,7 +147,8 @@ public final class StoredHistory {
         String text = new String(value, StandardCharsets.US_ASCII).strip();
         if (!text.matches("[0-9]{1,10}")) {
             throw new CorruptStorageException(storage.location() + ": the value " + name
-                    + " is no number. Replace this server's data by that of an empty server");
+                    + " is not a number. Clear this server's data directories and restart the server to"
+                            + " resynchronize from the leader");
         }
         return Long.parseLong(text);
     }
@@ -213,8 +215,9 @@ public final class StoredHistory {
                 || (hasSnapshot && storage.log().unbrokenFrom() > zxid);
         if (nothingStays && zxid != 0 && !hasSnapshot) {
             throw new StorageException(
-                    storage.location() + ": the log cannot be cut after " + Zxid.text(zxid)
-                            + ", before which it has nothing; empty this server's directories, it gets everything from the leader",
+                    storage.location() + ": cannot truncate the log after " + Zxid.text(zxid)
+                            + ", because the log has no earlier transactions; clear this server's data"
+                                    + " directories and restart the server to resynchronize from the leader",
                     null);
         }
         storage.log().truncateAfter(nothingStays ? 0 : zxid);

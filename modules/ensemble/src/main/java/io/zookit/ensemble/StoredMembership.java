@@ -47,8 +47,10 @@ public final class StoredMembership {
             stored = Membership.parse(value);
         } catch (MembershipFormatException e) {
             throw new CorruptStorageException(
-                    storage.location() + ": the value " + Membership.STORED_AS + " is no membership: " + e.getMessage()
-                            + ". Replace this server's data by that of an empty server");
+                    storage.location() + ": the value " + Membership.STORED_AS + " is not a valid membership: "
+                            + e.getMessage()
+                            + ". Clear this server's data directories and restart the server to resynchronize"
+                                    + " from the leader");
         }
         return stored.version() <= configured.version() ? configured : stored;
     }
@@ -57,8 +59,9 @@ public final class StoredMembership {
     static void compare(Membership configured, Membership counts) {
         if (counts != configured && !counts.withVersion(configured.version()).equals(configured)) {
             LOG.warn(
-                    "the members stored with this server's data count, version {}: {}. The configuration names others, version {}: {}. Members"
-                            + " are changed by reconfig, not in files; for copies on other hosts see zkTool.sh members",
+                    "Using the stored membership (version {}: {}) instead of the configured one (version"
+                            + " {}: {}). Change the membership with reconfig, not by editing files. For data copied"
+                            + " to other hosts, see zkTool.sh members",
                     Long.toHexString(counts.version()),
                     CopiedData.hosts(counts),
                     Long.toHexString(configured.version()),
@@ -112,7 +115,7 @@ public final class StoredMembership {
         try {
             return Long.parseUnsignedLong(new String(value, StandardCharsets.US_ASCII), HEX);
         } catch (NumberFormatException e) {
-            LOG.warn("{}: the value {} is no zxid, so all of the log is read", storage.location(), SETTLED);
+            LOG.warn("Invalid zxid in {} (key {}); reading the entire log", storage.location(), SETTLED);
             return 0;
         }
     }
