@@ -25,7 +25,7 @@ class EnsembleStartIT {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             Path myid = ensemble.member(1).data().resolve("myid");
             ensemble.member(1).startAs("", ensemble.lines(ensemble.member(1)));
-            assertRefused(ensemble, 2, "write this server's id into it", myid.toString());
+            assertRefused(ensemble, 2, "write this server's id to the file", myid.toString());
             ensemble.member(1).startAs("one", ensemble.lines(ensemble.member(1)));
             assertRefused(ensemble, 2, "myid", "one", myid.toString());
             ensemble.member(1).startAs("7", ensemble.lines(ensemble.member(1)));
@@ -48,7 +48,7 @@ class EnsembleStartIT {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)
                 .with("server.3=no-such-host.invalid:" + Server.freePort() + ":" + Server.freePort())
                 .startAll()) {
-            ensemble.member(1).process().awaitLine("server 3 cannot be resolved: no-such-host\\.invalid");
+            ensemble.member(1).process().awaitLine("Cannot resolve the host name of server 3: no-such-host\\.invalid");
         }
     }
 
@@ -60,12 +60,13 @@ class EnsembleStartIT {
             ensemble.start(2);
             ensemble.member(1)
                     .process()
-                    .awaitLine("server 2 is configured with other members than this server: server\\.4 is " + stranger
+                    .awaitLine("Membership configuration of server 2 differs from this server's: server\\.4 is "
+                            + stranger
                             + " here and missing there\\. Give all servers the same");
             ensemble.member(2)
                     .process()
-                    .awaitLine("server 1 is configured with other members than this server: server\\.4 is missing here"
-                            + " and " + stranger + " there\\. Give all servers the same");
+                    .awaitLine("Membership configuration of server 1 differs from this server's: server\\.4 is missing"
+                            + " here and " + stranger + " there\\. Give all servers the same");
         }
     }
 

@@ -48,7 +48,7 @@ final class ByteIntake {
         int count = in.read(bytes.array(), bytes.position(), bytes.remaining());
         bytes.position(bytes.position() + Math.max(count, 0)).flip();
         if (count < 0) {
-            throw new EOFException("the peer has closed the link");
+            throw new EOFException("the peer closed the connection");
         }
     }
 

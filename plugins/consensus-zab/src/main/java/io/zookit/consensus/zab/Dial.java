@@ -83,7 +83,7 @@ final class Dial {
             return race();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the thread that dials was interrupted");
+            throw new InterruptedIOException("the connecting thread was interrupted");
         } finally {
             end();
         }
@@ -97,7 +97,8 @@ final class Dial {
         while (failed.cardinality() < targets.size()) {
             long leftMillis = endMillis - clock.monotonicMillis();
             if (leftMillis <= 0 || isOver()) {
-                throw new IOException(isOver() ? "the dial was given up" : "there was no answer in time");
+                throw new IOException(isOver() ? "the connection attempt was canceled"
+                        : "the connection attempt timed out");
             }
             if (attempts < ATTEMPTS_MAX) {
                 attempt(target(attempts, failed), (int) leftMillis);

@@ -70,7 +70,7 @@ final class ElectionLink {
                 offer(payload, arrived);
             }
         } catch (WireFormatException e) {
-            LOG.warn("closing the election link with server {}: {}", serverId, e.getMessage());
+            LOG.warn("Closing the election connection to server {}: {}", serverId, e.getMessage());
         } catch (IOException e) {
             LOG.debug("the election link with server {} has ended: {}", serverId, e.getMessage());
         } catch (InterruptedException e) {

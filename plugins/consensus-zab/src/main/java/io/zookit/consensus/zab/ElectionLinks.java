@@ -128,7 +128,7 @@ final class ElectionLinks {
                 }
             });
         } catch (OutOfMemoryError noThread) {
-            LOG.warn("server {} is not dialed for elections: {}", serverId, noThread.getMessage());
+            LOG.warn("Cannot connect to the election port of server {}: {}", serverId, noThread.getMessage());
             dialing.remove(serverId, dial);
         }
     }
@@ -142,8 +142,8 @@ final class ElectionLinks {
         } catch (UnknownHostException e) {
             if (unresolved.add(serverId)) {
                 LOG.warn(
-                        "the host name of server {} cannot be resolved: {}. It is looked up again with each attempt; correct the line"
-                                + " server.{}, or the name service",
+                        "Cannot resolve the host name of server {}: {}. The lookup is repeated on each"
+                                + " attempt; correct the server.{} line or the DNS entry",
                         serverId,
                         e.getMessage(),
                         serverId);
@@ -207,7 +207,7 @@ final class ElectionLinks {
             loop.submit(() -> greeted(greeting, stream));
             return;
         } catch (WireFormatException e) {
-            LOG.warn("{} dialed the election port: {}", socket.getRemoteSocketAddress(), e.getMessage());
+            LOG.warn("Rejected an election connection from {}: {}", socket.getRemoteSocketAddress(), e.getMessage());
         } catch (IOException e) {
             LOG.debug("{} dialed the election port: {}", socket.getRemoteSocketAddress(), e.getMessage());
         }
@@ -240,8 +240,8 @@ final class ElectionLinks {
             stream.close();
             if (serverId == settings.serverId()) {
                 LOG.warn(
-                        "{} dialed the election port and says that it is server {}, which is this server. Give each server an id of"
-                                + " its own (myid)",
+                        "Rejected an election connection from {}: the peer claims server id {}, which is"
+                                + " this server's id. Give each server a unique id (myid)",
                         stream.peer(),
                         serverId);
             } else {
@@ -297,7 +297,7 @@ final class ElectionLinks {
                     loop.submit(end);
                 });
             } catch (OutOfMemoryError noThread) {
-                LOG.warn("the election link with server {} is closed: {}", serverId, noThread.getMessage());
+                LOG.warn("Closed the election connection to server {}: {}", serverId, noThread.getMessage());
                 link.close();
                 return;
             }

@@ -36,9 +36,11 @@ final class EmptyStart implements MissingData {
     @Override
     public void abstains(long serverId) {
         LOG.warn(
-                "this server has no data, or was not given all of it, and server {} has some: it does not vote until a leader has given"
-                        + " it the data. Where members with data are too few to elect a leader, it helps them once every voter is there."
-                        + " If a voter is gone for good, or nothing was lost here, make the empty file {} and start this server again",
+                "This server has no data or incomplete data, while server {} has data. This server does not"
+                        + " vote until it has synchronized with a leader. If the members with data are too few to"
+                        + " elect a leader, this server votes once all voters are reachable. If a voter is"
+                        + " permanently lost, or this server lost no data, create the empty file {} and restart this"
+                        + " server",
                 serverId,
                 marker);
     }
@@ -46,17 +48,19 @@ final class EmptyStart implements MissingData {
     @Override
     public void awaitsRest() {
         LOG.warn(
-                "this server was given only a part of the data, and waits for a member that has all of it. If each such member is gone for"
-                        + " good, make the empty file {} and start this server again: it goes on with the part that it has",
+                "This server has incomplete data and is waiting for a member with complete data. If all"
+                        + " such members are permanently lost, create the empty file {} and restart this server to"
+                        + " continue with the incomplete data",
                 marker);
     }
 
     @Override
     public void isElsewhere(String reason) {
         LOG.error(
-                "{}. This server keeps its data and waits until a member that has the same data leads. To go on with the data of this"
-                        + " server, stop the members that lack it, empty their data directories and start them while this server runs. To go"
-                        + " on with theirs, stop this server, empty its data directory {} and start it again",
+                "{}. This server keeps its data and waits until a member that has the same data leads. To"
+                        + " keep this server's data, stop the members that lack the data, clear their data"
+                        + " directories and start them while this server is running. To keep the data of the other"
+                        + " members instead, stop this server, clear the data directory {} and restart this server",
                 reason,
                 directory);
     }
@@ -66,7 +70,8 @@ final class EmptyStart implements MissingData {
         try {
             Files.deleteIfExists(marker);
         } catch (IOException e) {
-            LOG.warn("{} cannot be removed ({}); remove it, it is needed no more", marker, e.toString());
+            LOG.warn("Cannot delete {} ({}). The file is no longer needed; delete the file manually",
+                    marker, e.toString());
         }
     }
 }

@@ -153,9 +153,9 @@ record EnsembleSettings(
         if (self == null) {
             throw settings.invalid(
                     MEMBERS.name(),
-                    "there is no line server." + serverId + ", and " + serverId + " is this server's id"
-                            + " (myid); correct the one or the other. A server that was removed from its ensemble joins again with a"
-                            + " line of its own");
+                    "there is no line server." + serverId + ", and " + serverId +
+                            " is this server's id (myid); correct the server lines or the id. A server that was"
+                            + " removed from the ensemble needs its own server line to rejoin");
         }
         warnAboutPeerType(settings, self);
         return new EnsembleSettings(
@@ -210,7 +210,7 @@ record EnsembleSettings(
         } catch (IOException e) {
             throw settings.invalid(
                     SERVER_ID.name(),
-                    "the file " + file + " cannot be read (" + e + "); write this server's id into it");
+                    "the file " + file + " cannot be read (" + e + "); write this server's id to the file");
         }
         try {
             return Long.parseLong(text);

@@ -42,13 +42,13 @@ final class MemberComparison {
             List<String> differences = differences(ours, theirs);
             if (theirs.version() == ours.version() && !differences.isEmpty()) {
                 LOG.error(
-                        "server {} is configured with other members than this server: {}. Give all servers the same server, group and"
-                                + " weight lines",
+                        "Membership configuration of server {} differs from this server's: {}. Give all"
+                                + " servers the same server, group and weight lines",
                         serverId,
                         String.join("; ", differences));
             }
         } catch (MembershipFormatException e) {
-            LOG.warn("what server {} says of the members cannot be read: {}", serverId, e.getMessage());
+            LOG.warn("Cannot parse the membership received from server {}: {}", serverId, e.getMessage());
         }
     }
 
@@ -66,7 +66,7 @@ final class MemberComparison {
         }
         boolean grouped = !ours.groups().isEmpty() || !theirs.groups().isEmpty();
         if (grouped && !ours.quorum().equals(theirs.quorum()) && ours.voters().equals(theirs.voters())) {
-            differences.add("the groups or weights are others");
+            differences.add("the groups or weights differ");
         }
         return differences;
     }

@@ -72,11 +72,12 @@ final class MembershipFiles {
                 }
                 replace(file, changed);
             }
-            LOG.info("the members of the ensemble are written to {}", dynamic);
+            LOG.info("Wrote the ensemble membership to {}", dynamic);
         } catch (IOException e) {
             LOG.warn(
-                    "the members of the ensemble cannot be written beside {}: {}. This server goes by what it has stored; let it write"
-                            + " there, or the file says what is not so",
+                    "Cannot write the ensemble membership next to {}: {}. This server uses its stored"
+                            + " membership, and the file is out of date. Give the server write access to the"
+                            + " directory",
                     file,
                     e.toString());
         }
@@ -85,7 +86,7 @@ final class MembershipFiles {
     /** Removes a byte order mark, which would otherwise become part of the first key. */
     private static String withoutMark(String text) throws IOException {
         if (text.indexOf('\0') >= 0) {
-            throw new IOException("it is in UTF-16; save it as plain text");
+            throw new IOException("the file is encoded in UTF-16; save the file as plain text");
         }
         return text.startsWith("\u00ef\u00bb\u00bf") ? text.substring(3) : text;
     }

@@ -111,11 +111,12 @@ final class PeerGate {
             return Optional.empty();
         }
         if (!settings.takesPlain()) {
-            return Optional.of("WITHOUT AUTHENTICATION, as ssl.quorum.clientAuth says");
+            return Optional.of("WITHOUT AUTHENTICATION, as configured by ssl.quorum.clientAuth");
         }
         return Optional.of(
                 settings.takesTls()
-                        ? "WITHOUT AUTHENTICATION OR ENCRYPTION, beside links by TLS, until portUnification=false"
+                        ? "WITHOUT AUTHENTICATION OR ENCRYPTION, in addition to TLS connections, until"
+                                + " portUnification=false"
                         : "WITHOUT AUTHENTICATION OR ENCRYPTION");
     }
 
@@ -160,8 +161,8 @@ final class PeerGate {
         if (intake.need(1).get(intake.unread().position()) != HANDSHAKE) {
             if (!settings.takesPlain()) {
                 String reason =
-                        "it speaks no TLS. If it is a member, write sslQuorum=true there; while members change over,"
-                                + " portUnification=true here";
+                        "the peer does not use TLS. If the peer is a member, set sslQuorum=true on the"
+                                + " peer; during a migration to TLS, set portUnification=true on this server";
                 failures.tell(socket.getRemoteSocketAddress(), reason);
                 throw new IOException(reason);
             }

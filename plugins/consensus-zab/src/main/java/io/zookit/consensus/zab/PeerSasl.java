@@ -109,7 +109,7 @@ final class PeerSasl {
         for (int round = 0; round <= ROUNDS_MAX; round++) {
             QuorumAuthPacket answer = receive(stream);
             if (answer.status() != SUCCESS && answer.status() != GOES_ON) {
-                throw new SaslException("it refuses this server's login; its log says why");
+                throw new SaslException("the peer rejected this server's login; see the peer's log for the cause");
             }
             byte[] next = proof.isComplete() ? null : proof.step(tokenOf(answer));
             if (answer.status() == SUCCESS && proof.isComplete()) {
@@ -117,7 +117,7 @@ final class PeerSasl {
             }
             send(stream, GOES_ON, next);
         }
-        throw new SaslException("there is no end after " + ROUNDS_MAX + " rounds");
+        throw new SaslException("authentication did not complete after " + ROUNDS_MAX + " rounds");
     }
 
     /**
@@ -130,7 +130,8 @@ final class PeerSasl {
         try {
             if (!begins(stream)) {
                 if (settings.demands()) {
-                    throw new SaslException("it does not log in; write quorum.auth.learnerRequireSasl=true there");
+                    throw new SaslException(
+                            "the peer does not authenticate; set quorum.auth.learnerRequireSasl=true on the peer");
                 }
                 return;
             }
@@ -169,7 +170,7 @@ final class PeerSasl {
             send(stream, GOES_ON, answer);
             token = tokenOf(receive(stream));
         }
-        throw new SaslException("there is no end after " + ROUNDS_MAX + " rounds");
+        throw new SaslException("authentication did not complete after " + ROUNDS_MAX + " rounds");
     }
 
     /** Returns whether a principal's host is a member's. A principal without a host is not a server. */

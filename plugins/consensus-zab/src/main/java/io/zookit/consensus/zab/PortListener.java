@@ -94,7 +94,8 @@ final class PortListener {
             } catch (IOException e) {
                 if (tries == triesMax) {
                     failed.accept("the " + what + " port " + wanted + " cannot be opened: " + e.getMessage()
-                            + ". Free it (is this server running already?), or correct this server's server line");
+                            + ". Free the port (check whether this server is already running), or correct"
+                                    + " this server's server line");
                     return null;
                 }
                 failures.tellOfPort(wanted, "the " + what + " port cannot be opened yet: " + e.getMessage());
@@ -114,8 +115,8 @@ final class PortListener {
             }
             if (!said) {
                 LOG.warn(
-                        "the host name {} of this server's own server line cannot be resolved, so the {} port is not open yet; it is looked"
-                                + " up again every second",
+                        "Cannot resolve the host name {} in this server's own server line, so the {} port"
+                                + " is not open yet; retrying every second",
                         wanted.getHostString(),
                         what);
             }
@@ -126,11 +127,11 @@ final class PortListener {
     }
 
     private void announce(ServerSocket bound) {
-        LOG.info("listening for other servers on {} ({} port)", bound.getLocalSocketAddress(), what);
+        LOG.info("Listening for other servers on {} ({} port)", bound.getLocalSocketAddress(), what);
         if (openness.isPresent() && !bound.getInetAddress().isLoopbackAddress()) {
             LOG.warn(
-                    "THE {} PORT {} IS OPEN TO THE NETWORK {}: every host that reaches it can take part in"
-                            + " this ensemble. Let a firewall admit the other servers only",
+                    "THE {} PORT {} IS OPEN TO THE NETWORK {}: any host that can reach the port can join"
+                            + " this ensemble. Use a firewall to restrict access to the other servers",
                     what.toUpperCase(Locale.ROOT),
                     bound.getLocalSocketAddress(),
                     openness.get());

@@ -83,7 +83,7 @@ final class PortListeners {
                     && !wanted.contains(each.getKey().target());
             if (elsewhere) {
                 LOG.info(
-                        "the {} port {} is closed: this server is elsewhere now",
+                        "Closed the {} port {}: this server's address has changed",
                         what,
                         each.getKey().target());
                 each.getValue().close();

@@ -105,7 +105,7 @@ final class PromptChannel implements Closeable {
         try {
             int ready = selector.select(key -> {}, timeoutMillis);
             if (ready == 0 && timeoutMillis > 0 && channel.isOpen()) {
-                throw new SocketTimeoutException("nothing has arrived for " + timeoutMillis + " ms");
+                throw new SocketTimeoutException("read timed out after " + timeoutMillis + " ms");
             }
         } catch (ClosedSelectorException closed) {
             throw (IOException) new ClosedChannelException().initCause(closed);

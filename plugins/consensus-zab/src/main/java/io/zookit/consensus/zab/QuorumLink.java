@@ -104,7 +104,7 @@ final class QuorumLink implements TransferLink {
     void endRound() {
         try {
             if (!closed && !output.endRound()) {
-                LOG.warn("closing the link with {}: it does not take what is sent to it", peer());
+                LOG.warn("Closing the quorum connection to {}: the peer is not reading", peer());
                 close();
             }
         } catch (IOException e) {
@@ -183,7 +183,7 @@ final class QuorumLink implements TransferLink {
                 }
             }
         } catch (WireFormatException e) {
-            LOG.warn("closing the link with {}: {}", peer(), e.getMessage());
+            LOG.warn("Closing the quorum connection to {}: {}", peer(), e.getMessage());
         } catch (IOException e) {
             LOG.debug("the link with {} has ended: {}", peer(), e.getMessage());
         } catch (InterruptedException e) {

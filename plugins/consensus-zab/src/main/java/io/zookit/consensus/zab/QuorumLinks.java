@@ -134,7 +134,7 @@ final class QuorumLinks {
         try {
             threads.start("leader-dial", () -> dial(name, serverId, dial));
         } catch (OutOfMemoryError noThread) {
-            LOG.warn("server {} is not dialed as leader: {}", serverId, noThread.getMessage());
+            LOG.warn("Cannot connect to the leader, server {}: {}", serverId, noThread.getMessage());
             undialed(name);
         }
     }
@@ -217,7 +217,8 @@ final class QuorumLinks {
     private void admitted(PeerStream stream) {
         long name = lastLearner + 1;
         if (links.size() >= LINKS_MAX) {
-            LOG.warn("refusing the quorum link of {}: {} are open", stream.peer(), links.size());
+            LOG.warn("Refusing the quorum connection from {}: {} connections are already open",
+                    stream.peer(), links.size());
             stream.close();
         } else if (begin(name, stream)) {
             lastLearner = name;
@@ -234,7 +235,7 @@ final class QuorumLinks {
         try {
             link = new QuorumLink(name, stream.prompt(), clock.wallMillis(), settings.transferMillis());
         } catch (IOException e) {
-            LOG.warn("the link with {} cannot be used: {}", stream.peer(), e.getMessage());
+            LOG.warn("Cannot use the quorum connection to {}: {}", stream.peer(), e.getMessage());
             stream.close();
             return false;
         }
@@ -246,7 +247,7 @@ final class QuorumLinks {
                 loop.submit(end);
             });
         } catch (OutOfMemoryError noThread) {
-            LOG.warn("the link with {} is closed: {}", stream.peer(), noThread.getMessage());
+            LOG.warn("Closed the quorum connection to {}: {}", stream.peer(), noThread.getMessage());
             link.close();
             return false;
         }
@@ -278,7 +279,7 @@ final class QuorumLinks {
         }
         QuorumLink link = links.remove(name);
         if (link != null) {
-            LOG.info("closing the quorum link with {}: {}", link.peer(), reason);
+            LOG.info("Closing the quorum connection to {}: {}", link.peer(), reason);
             if (name > 0) {
                 link.finish();
                 ending.put(link, clock.monotonicMillis() + ENDING_MILLIS);

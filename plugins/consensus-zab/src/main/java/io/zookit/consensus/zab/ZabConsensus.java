@@ -197,7 +197,7 @@ final class ZabConsensus implements EnsembleConsensus {
 
     /** Stops the member after an unexpected exception has ended the event loop. */
     private void bug(Throwable cause) {
-        LOG.error("the consensus has stopped", cause);
+        LOG.error("The consensus has stopped", cause);
         member.broken(cause);
     }
 

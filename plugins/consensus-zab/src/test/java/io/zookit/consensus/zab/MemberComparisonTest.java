@@ -34,7 +34,7 @@ class MemberComparisonTest {
     @Test
     void groupsAndWeightsAreSaid() {
         assertEquals(
-                List.of("the groups or weights are others"),
+                List.of("the groups or weights differ"),
                 differences("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer\ngroup.1=1\ngroup.2=2\n"));
     }
 }
