@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What proves that a session is one's own, where it may go on at any member. */
 class EnsembleSecretsIT {
-    private static final String WARNING = "the passwords of sessions can be worked out from their ids";
+    private static final String WARNING = "Session passwords can be derived from session ids";
 
     /** Longer than any restart takes. */
     private static final int LONG_MILLIS = 60_000;

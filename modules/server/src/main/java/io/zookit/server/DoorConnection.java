@@ -84,7 +84,7 @@ final class DoorConnection {
         try {
             step.run();
         } catch (RuntimeException | Error failure) {
-            LOG.warn("Closing the connection from {} within this process: it failed", peer.remoteAddress(), failure);
+            LOG.warn("Closing the in-process connection from {} after an error", peer.remoteAddress(), failure);
             end();
         }
     }
@@ -238,7 +238,7 @@ final class DoorConnection {
                 try {
                     to.closed();
                 } catch (RuntimeException | Error failure) {
-                    LOG.warn("The end of the connection from {} failed", peer.remoteAddress(), failure);
+                    LOG.warn("Error while closing the in-process connection from {}", peer.remoteAddress(), failure);
                 }
             }
         }

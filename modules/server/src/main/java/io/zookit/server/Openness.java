@@ -11,9 +11,9 @@ import java.util.List;
  * access to the server can do.
  */
 final class Openness {
-    private static final String OPEN = "open to everyone who reaches this server: ";
-    private static final String PAGE = " (docs/security.md says how to close it)";
-    private static final String CLOSED = "there is no unprotected access from other hosts";
+    private static final String OPEN = "Unprotected access to this server: ";
+    private static final String PAGE = " (see docs/security.md to restrict access)";
+    private static final String CLOSED = "There is no unprotected access from other hosts";
 
     private Openness() {}
 
@@ -34,7 +34,7 @@ final class Openness {
         if (reachable
                 && config.requiredAuthSchemes().isEmpty()
                 && !(byTlsAlone && showsCertificates(config, "ssl.clientAuth"))) {
-            open.add("clients need not say who they are");
+            open.add("clients need not authenticate");
         }
         if (reachable && config.skipAcl()) {
             open.add("no ACL is checked");
@@ -42,7 +42,7 @@ final class Openness {
         boolean member = config.mode() == Mode.QUORUM && !isOn(config, "quorum.auth.serverRequireSasl");
         boolean byTls = isOn(config, "sslQuorum") && !isOn(config, "portUnification");
         if (member && !(byTls && showsCertificates(config, "ssl.quorum.clientAuth"))) {
-            open.add("servers that are no members can take part");
+            open.add("servers that are not members can join the ensemble");
         }
         return open.isEmpty() ? CLOSED : OPEN + String.join(", ", open) + PAGE;
     }

@@ -71,8 +71,8 @@ final class SessionSecret {
 
     private static SessionPasswords compatible() {
         LOG.warn(
-                "the passwords of sessions can be worked out from their ids, as with Apache ZooKeeper, whose servers may be members"
-                        + " too; once all members are Zookit, give each the same {}",
+                "Session passwords can be derived from session ids, for compatibility with Apache ZooKeeper"
+                        + " servers in the ensemble. Once all members run Zookit, set the same {} on every member",
                 KEY);
         return SessionPasswords.compatible();
     }
@@ -116,7 +116,8 @@ final class SessionSecret {
     private static void warnWhenOthersMayRead(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
-            LOG.warn("{} can be read by every user of this machine; chmod o-r it", file.toAbsolutePath());
+            LOG.warn("File {} is readable by every user of this machine; remove the permission with chmod o-r",
+                    file.toAbsolutePath());
         }
     }
 }

@@ -52,7 +52,7 @@ final class Standstills {
         }
         waits.forEach((piece, wait) -> {
             if (wait.named > 0 && !now.containsKey(piece)) {
-                lines.add(subject(piece) + " goes on, after " + millis(wait.looks) + " ms");
+                lines.add(subject(piece) + " resumed after " + millis(wait.looks) + " ms");
             }
         });
         waits = now;
@@ -72,7 +72,7 @@ final class Standstills {
     }
 
     private static String subject(Piece piece) {
-        return "the thread " + piece.thread().getName() + " (" + piece.work() + ")";
+        return "Thread " + piece.thread().getName() + " (" + piece.work() + ")";
     }
 
     private long millis(int looks) {

@@ -314,7 +314,7 @@ public final class ZookitServer implements AutoCloseable {
      */
     private void tellBlame(Throwable failure) {
         if (!(failure instanceof StartException)) {
-            blamed(failure).ifPresent(plugin -> LOG.error("the start failed{}: {}", plugin, failure.toString()));
+            blamed(failure).ifPresent(plugin -> LOG.error("Startup failed{}: {}", plugin, failure.toString()));
         }
     }
 
@@ -330,7 +330,7 @@ public final class ZookitServer implements AutoCloseable {
     private void fail(String where, Throwable cause) {
         reason = cause;
         LOG.error(
-                "{} failed{}; the server stops, so that it acknowledges nothing it could lose",
+                "{} failed{}; stopping the server to avoid acknowledging writes that could be lost",
                 where,
                 blamed(cause).orElse(""),
                 cause);

@@ -56,7 +56,7 @@ class BlockingPluginsTest {
             log.await("-log (log) has waited 5000 ms for the plugin storage/slow in ");
             released.countDown();
             for (int count = 0; count < servers.size(); count++) {
-                log.await("goes on, after ", " ms");
+                log.await("resumed after ", " ms");
             }
             assertEquals(0, clients.get(0).read().error());
         } finally {

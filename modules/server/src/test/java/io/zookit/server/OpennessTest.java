@@ -9,9 +9,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OpennessTest {
-    private static final String OPEN = "open to everyone who reaches this server: ";
-    private static final String CLOSED = "there is no unprotected access from other hosts";
-    private static final String PAGE = " (docs/security.md says how to close it)";
+    private static final String OPEN = "Unprotected access to this server: ";
+    private static final String CLOSED = "There is no unprotected access from other hosts";
+    private static final String PAGE = " (see docs/security.md to restrict access)";
     private static final String MEMBERS =
             "initLimit=5\nsyncLimit=5\nserver.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888\n";
 
@@ -23,7 +23,7 @@ class OpennessTest {
     @Test
     void aStockServerIsOpenToTheNetworkAndOneOnThisMachineAloneIsNot() throws Exception {
         assertEquals(
-                OPEN + "clients connect without TLS, clients need not say who they are" + PAGE,
+                OPEN + "clients connect without TLS, clients need not authenticate" + PAGE,
                 open("0.0.0.0", "clientPort=2181\n"));
         assertEquals(CLOSED, open("127.0.0.1", "clientPort=2181\nclientPortAddress=127.0.0.1\n"));
         assertEquals(
@@ -35,14 +35,14 @@ class OpennessTest {
     void aPortForTlsIsClosedToWhoHasNoCertificate() throws Exception {
         assertEquals(CLOSED, open("0.0.0.0", "secureClientPort=2281\n"));
         assertEquals(
-                OPEN + "clients need not say who they are" + PAGE,
+                OPEN + "clients need not authenticate" + PAGE,
                 open("0.0.0.0", "secureClientPort=2281\nssl.clientAuth=none\n"));
     }
 
     @Test
     void membersAreAmongThemselvesByTlsOrSasl() throws Exception {
         String clients = "secureClientPort=2281\n" + MEMBERS;
-        String strangers = OPEN + "servers that are no members can take part" + PAGE;
+        String strangers = OPEN + "servers that are not members can join the ensemble" + PAGE;
         assertEquals(strangers, open("0.0.0.0", clients));
         assertEquals(strangers, open("0.0.0.0", clients + "sslQuorum=true\nportUnification=true\n"));
         assertEquals(CLOSED, open("0.0.0.0", clients + "sslQuorum=true\n"));

@@ -23,7 +23,7 @@ class StandstillsTest {
     }
 
     private static String waited(int millis) {
-        return "the thread zookit-1-io (requests) has waited " + millis
+        return "Thread zookit-1-io (requests) has waited " + millis
                 + " ms for the plugin auth/slow in plugins/auth-slow, which is at Slow.matches";
     }
 
@@ -32,7 +32,7 @@ class StandstillsTest {
         assertEquals(List.of(), look(5, 1));
         assertEquals(List.of(waited(5_000)), look(1, 1));
         assertEquals(List.of(waited(10_000), waited(20_000)), look(34, 1));
-        assertEquals(List.of("the thread zookit-1-io (requests) goes on, after 39000 ms"), look(5, 2));
+        assertEquals(List.of("Thread zookit-1-io (requests) resumed after 39000 ms"), look(5, 2));
     }
 
     @Test
