@@ -84,8 +84,8 @@ class ThereAndBackIT {
             assertTrue(refused.text().contains("convert --set-aside"), refused.text());
         }
         String file = directory.resolve("zoo.cfg").toString();
-        assertTrue(run(1, List.of("zkTool.sh", "doctor", file)).contains("went on"));
-        assertTrue(run(2, List.of("zkTool.sh", "check-config", file)).contains("went on"));
+        assertTrue(run(1, List.of("zkTool.sh", "doctor", file)).contains("contains a newer version of the data"));
+        assertTrue(run(2, List.of("zkTool.sh", "check-config", file)).contains("contains a newer version of the data"));
     }
 
     @Test

@@ -148,7 +148,7 @@ final class Assembly {
             } catch (RuntimeException | Error broken) {
                 LOG.debug("the plugin {} failed", candidate.name(), broken);
                 problems.add(Problem.error(
-                        candidate.place() + ": the plugin " + candidate.name() + " cannot be made: " + broken));
+                        candidate.place() + ": the plugin " + candidate.name() + " cannot be created: " + broken));
             }
         });
         return products;
@@ -168,6 +168,6 @@ final class Assembly {
                                 config.dataLogDir(),
                                 context.loader(),
                                 numbers)),
-                "create gave null"));
+                "create returned null"));
     }
 }

@@ -295,7 +295,8 @@ final class Discovery {
                         Problem.warning(
                                 directory.place() + ": module "
                                         + module.descriptor().name()
-                                        + " does not say for which SPI version it was compiled. Whether it fits shows only when it runs."));
+                                        + " does not declare the SPI version it was compiled for. An"
+                                                + " incompatibility is detected only at run time."));
             }
             try {
                 for (String difference : ServiceFiles.differences(module)) {

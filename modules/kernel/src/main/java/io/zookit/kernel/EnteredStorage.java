@@ -69,7 +69,7 @@ final class EnteredStorage implements Storage {
     private <T> T part(@Nullable T part, String method) {
         if (part == null) {
             throw new StorageException(
-                    given.getClass().getName() + " has no " + method + ": the method gave null", null);
+                    given.getClass().getName() + " has no " + method + ": the method returned null", null);
         }
         return part;
     }

@@ -53,7 +53,7 @@ final class Lives {
         Thread starting = calls.call(
                 plugin,
                 "start",
-                () -> inContext(plugin, context, start, "failed to start; the server goes on without it"));
+                () -> inContext(plugin, context, start, "failed to start; the server continues without the plugin"));
         if (starting.isAlive()) {
             running.push(starting::interrupt);
         }
@@ -64,7 +64,7 @@ final class Lives {
         try {
             step.run();
         } catch (Throwable failure) {
-            LOG.warn("the plugin {} {}", plugin.name(), failed, failure);
+            LOG.warn("Plugin {} {}", plugin.name(), failed, failure);
         } finally {
             ContextLoader.leave(before);
         }

@@ -80,7 +80,8 @@ public final class PackagingCheck {
             }
             if (PluginLayer.compiledSpi(descriptor).isEmpty()) {
                 problems.add(shown
-                        + "does not say for which SPI version it was compiled. Compile it against the published jar of "
+                        + "does not declare the SPI version it was compiled for. Compile the module against"
+                                + " the published jar of "
                         + SpiVersion.MODULE + " and require that module.");
             }
             try {
@@ -148,14 +149,14 @@ public final class PackagingCheck {
             if (product instanceof AutoCloseable closeable) {
                 closeable.close();
             } else if (product == null) {
-                problems.add(candidate.name() + ": create gave null.");
+                problems.add(candidate.name() + ": create returned null.");
             }
         } catch (SettingException missing) {
             if (settings.stream().noneMatch(setting -> setting.defaultValue() == null)) {
-                problems.add(candidate.name() + ": refuses its own defaults: " + missing.getMessage());
+                problems.add(candidate.name() + ": rejects its own default settings: " + missing.getMessage());
             }
         } catch (Exception | LinkageError broken) {
-            problems.add(candidate.name() + ": cannot be made with its default settings and closed again: " + broken);
+            problems.add(candidate.name() + ": cannot be created with its default settings and then closed: " + broken);
         }
     }
 }

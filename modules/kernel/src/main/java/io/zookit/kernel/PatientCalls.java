@@ -38,8 +38,9 @@ final class PatientCalls {
         }
         if (thread.isAlive()) {
             log.accept(
-                    "the plugin " + plugin.name() + " in " + plugin.place() + " has not ended its " + step + " after "
-                            + patienceMillis + " ms; the server goes on without waiting for it. It is at "
+                    "Plugin " + plugin.name() + " in " + plugin.place() + " has not completed its "
+                            + step + " after "
+                            + patienceMillis + " ms; the server continues without waiting. The call is at "
                             + PluginBlame.place(thread.getStackTrace()));
         }
         return thread;

@@ -51,7 +51,8 @@ final class PluginDirectory {
                     directories.add(read(entry, name(root) + "/" + name));
                 } else if (name.endsWith(".jar")) {
                     problems.add(Problem.error(
-                            name(root) + "/" + name + ": a plugin has a directory of its own. Move its jars to "
+                            name(root) + "/" + name +
+                                    ": each plugin needs its own directory. Move the plugin's jars to "
                                     + name(root) + "/<kind>-<id>/."));
                 }
             }
@@ -74,8 +75,9 @@ final class PluginDirectory {
                     directory.addJar(entry);
                 } else if (Files.isDirectory(entry) && holdsJar(entry)) {
                     directory.faults.add(place + ": jars in " + place + "/" + name(entry)
-                            + " are never used. It looks like a copy that was made into the directory and not in its place."
-                            + " Remove " + place + " and install the plugin again: zkTool.sh plugin install.");
+                            + " are never used. The plugin was probably copied into the directory instead of"
+                                    + " replacing it. Remove "
+                                    + place + " and install the plugin again: zkTool.sh plugin install.");
                 }
             }
         } catch (IOException unreadable) {
@@ -121,7 +123,7 @@ final class PluginDirectory {
     private String wayToProvide() {
         String name = name(path);
         return ProviderKinds.kindOf(name.substring(0, Math.max(0, name.indexOf('-'))))
-                .map(kind -> ". The module-info of a " + kind.word() + " plugin says provides "
+                .map(kind -> ". The module-info of a " + kind.word() + " plugin must declare provides "
                         + ProviderKinds.serviceOf(kind)
                         + " with its provider; a jar without module-info names it in META-INF/services")
                 .orElse("");
@@ -169,7 +171,8 @@ final class PluginDirectory {
                     place + ": two plugins, " + providers.get(0).descriptor().name() + " in "
                             + fileName(providers.get(0)) + " and "
                             + providers.get(1).descriptor().name() + " in " + fileName(providers.get(1))
-                            + ". Each has a directory of its own. Remove what is not wanted, or build the plugin again after mvn clean.");
+                            + ". Each plugin needs its own directory. Remove the unwanted jar, or rebuild the"
+                                    + " plugin after mvn clean.");
         }
     }
 

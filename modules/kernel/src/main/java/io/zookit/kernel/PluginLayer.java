@@ -45,7 +45,7 @@ final class PluginLayer {
                 DatabaseDrivers.initialise(defined, directory.place());
                 return Optional.of(defined);
             } catch (ResolutionException | LayerInstantiationException unresolved) {
-                found.add(directory.place() + ": its modules do not fit together: " + unresolved.getMessage());
+                found.add(directory.place() + ": cannot resolve the plugin's modules: " + unresolved.getMessage());
             }
         }
         faults.addAll(found);

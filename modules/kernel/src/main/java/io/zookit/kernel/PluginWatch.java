@@ -53,7 +53,7 @@ final class PluginWatch {
                     blame, what, new NamedThreads(serverName, what + "-watch"), PATIENCE_MILLIS, LOG::warn);
         } catch (OutOfMemoryError noThread) {
             // A server that is stopping because it cannot create threads must still be able to stop.
-            LOG.warn("the {} goes on without a watch over the plugins: {}", what, noThread.toString());
+            LOG.warn("Continuing the {} without monitoring plugins for stalls: {}", what, noThread.toString());
         }
         try {
             work.run();
@@ -73,7 +73,7 @@ final class PluginWatch {
                 StackTraceElement[] trace = watched.getStackTrace();
                 if (holder.isDue(blame.of(trace), pause)) {
                     blame.holding(trace)
-                            .ifPresent(plugin -> log.accept("the " + what + " of the server has waited "
+                            .ifPresent(plugin -> log.accept("The " + what + " of the server has waited "
                                     + holder.heldMillis + " ms for the plugin " + plugin));
                 }
             }

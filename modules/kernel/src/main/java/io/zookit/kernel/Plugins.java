@@ -211,7 +211,7 @@ public final class Plugins {
                         List.copyOf(ContextLoader.of(candidate.provider()).call(candidate.provider()::settings)));
             } catch (RuntimeException | Error broken) {
                 problems.add(Problem.error(candidate.place() + ": the plugin " + candidate.name()
-                        + " cannot be asked for its settings: " + broken));
+                        + " failed to return its settings: " + broken));
             }
         }
         return settings;

@@ -40,12 +40,14 @@ final class SchemeNames {
             name = Objects.requireNonNull(scheme.scheme(), "scheme()");
         } catch (RuntimeException | Error broken) {
             problems.add(Problem.error(
-                    candidate.place() + ": the plugin " + candidate.name() + " does not tell its scheme: " + broken));
+                    candidate.place() + ": the plugin " + candidate.name() + " failed to return its scheme name: "
+                            + broken));
             return;
         }
         if (name.isBlank() || OF_THE_SERVER.contains(name)) {
             problems.add(Problem.error(candidate.place() + ": the plugin " + candidate.name() + " calls its scheme \""
-                    + name + "\", which only the server may. Install a build of it with another name."));
+                    + name + "\", which is reserved for the server. Install a build of the plugin that uses another"
+                            + " name."));
             return;
         }
         Candidate other = owners.putIfAbsent(name, candidate);
@@ -54,7 +56,8 @@ final class SchemeNames {
                     Problem.error(
                             "the plugins " + other.name() + " (" + other.place() + ") and " + candidate.name()
                                     + " (" + candidate.place() + ") both call their scheme \"" + name
-                                    + "\", so an ACL entry could mean the clients of either. Take one of them out of plugin.auth."));
+                                    + "\", so an ACL entry could match the clients of either. Remove one of"
+                                            + " the plugins from plugin.auth."));
         }
     }
 }

@@ -110,7 +110,7 @@ final class Selection {
             if (id.isBlank()) {
                 problems.add(Problem.error(entry, "expected ids of plugins, separated by commas."));
             } else if (chosen.putIfAbsent(new PluginName(kind, id.trim()), entry) != null) {
-                problems.add(Problem.error(entry, id.trim() + " stands there twice. Remove one."));
+                problems.add(Problem.error(entry, id.trim() + " is listed twice. Remove one."));
             }
         }
     }

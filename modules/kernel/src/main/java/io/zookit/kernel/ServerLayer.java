@@ -59,12 +59,12 @@ final class ServerLayer {
     static Path place(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (source == null) {
-            throw new IllegalStateException(type + " came from no jar and no directory");
+            throw new IllegalStateException(type + " was not loaded from a jar or a directory");
         }
         try {
             return Path.of(source.getLocation().toURI());
         } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(type + " came from a place that is no path", impossible);
+            throw new IllegalStateException(type + " was loaded from a location that is not a file path", impossible);
         }
     }
 }

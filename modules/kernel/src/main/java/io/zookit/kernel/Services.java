@@ -76,7 +76,8 @@ final class Services {
                             () -> problems.add(
                                     Problem.error(
                                             provider.getClass().getName()
-                                                    + " implements none of the provider interfaces. Let it implement the one of its kind.")));
+                                                    + " implements none of the provider interfaces. Implement"
+                                                            + " the interface for the plugin's kind.")));
         }
         return services.candidates;
     }
@@ -108,7 +109,8 @@ final class Services {
                         ? said.substring(0, Math.max(0, said.indexOf(' '))).replace('/', '.')
                         : current;
                 String reason = CompiledFor.newerJava(said)
-                        .orElse("cannot be made: " + root + ". A jar is missing or does not fit to the others.");
+                        .orElse("cannot be created: "
+                                + root + ". A jar is missing or is incompatible with the others.");
                 problems.add(Problem.error(where + type + " " + reason));
             }
         }
@@ -122,14 +124,14 @@ final class Services {
                 problems.add(Problem.error(place + ": the id \"" + id + "\" of " + type
                         + " is malformed. An id is made of lower case letters, digits and dashes."));
             } else if (provider.kind() != kind.kind()) {
-                problems.add(Problem.error(place + ": " + type + " says it is a plugin for "
-                        + provider.kind().word() + ", but it is one for "
+                problems.add(Problem.error(place + ": " + type + " declares the plugin kind "
+                        + provider.kind().word() + ", but is registered as a provider for "
                         + kind.kind().word() + "."));
             } else {
                 candidates.add(new Candidate(new PluginName(kind.kind(), id), provider, place));
             }
         } catch (RuntimeException | Error broken) {
-            problems.add(Problem.error(place + ": " + type + " cannot be asked for its id: " + broken));
+            problems.add(Problem.error(place + ": " + type + " failed to return its id: " + broken));
         }
     }
 

@@ -74,7 +74,7 @@ final class SettingKeys {
                 problems.add(Problem.error(told, "the plugin " + plugin + " has no such setting." + hint));
             }
         } else if (installed.contains(plugin)) {
-            problems.add(Problem.warning(entry, "has no effect, because the plugin " + plugin + " is not chosen."));
+            problems.add(Problem.warning(entry, "has no effect, because the plugin " + plugin + " is not enabled."));
         } else {
             Set<String> ids = installed.stream()
                     .filter(each -> each.kind() == plugin.kind())

@@ -87,10 +87,11 @@ public final class StorageComparison {
             Storage chosen, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
         List<String> paths =
                 folders.stream().map(each -> each.folder().toString()).toList();
-        return String.join(" and ", paths) + " (" + other + ") is where the data of " + chosen.location() + " (" + own
-                + ") went on. Either serve that: plugin.storage=" + storage + ", or bin/zkTool.sh convert --set-aside "
+        return String.join(" and ", paths) + " (" + other + ") contains a newer version of the data in "
+                + chosen.location() + " (" + own
+                + "). To use the newer data: plugin.storage=" + storage + ", or bin/zkTool.sh convert --set-aside "
                 + place(storage) + " " + place(Selection.storage(config))
-                + ". Or, to go on with the older data and lose the newer, move " + String.join(" and ", paths)
+                + ". To use the older data and lose the newer data, move " + String.join(" and ", paths)
                 + " to another directory";
     }
 
@@ -114,7 +115,7 @@ public final class StorageComparison {
             return StoredExtent.of(opened);
         } catch (StartException | StorageException unreadable) {
             LOG.warn(
-                    "the data in {} is compared by the names of its files: {}",
+                    "Cannot open the data in {}; comparing by file names instead: {}",
                     folders.get(0).folder(),
                     unreadable.getMessage());
             long newest =

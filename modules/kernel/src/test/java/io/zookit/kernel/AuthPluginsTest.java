@@ -44,9 +44,9 @@ class AuthPluginsTest {
     void twoPluginsMayNotCallTheirSchemesTheSame() {
         assertEquals(
                 List.of(
-                        "the plugins auth/signed (given by the application) and auth/plain (given by the application) both"
-                                + " call their scheme \"token\", so an ACL entry could mean the clients of either. Take one of them"
-                                + " out of plugin.auth."),
+                        "the plugins auth/signed (given by the application) and auth/plain (given by the"
+                                + " application) both call their scheme \"token\", so an ACL entry could match the"
+                                + " clients of either. Remove one of the plugins from plugin.auth."),
                 failures("signed,plain", new Provider("signed", "token"), new Provider("plain", "token")));
         assertEquals(
                 1,
@@ -61,10 +61,10 @@ class AuthPluginsTest {
         for (String name : List.of("super", "auth", "", " ")) {
             List<String> failures = failures("mine", new Provider("mine", name));
             assertEquals(1, failures.size(), failures::toString);
-            assertTrue(failures.get(0).contains("\"" + name + "\", which only the server may"), failures.get(0));
+            assertTrue(failures.get(0).contains("\"" + name + "\", which is reserved for the server"), failures.get(0));
         }
         List<String> failures = failures("mine", new Provider("mine", null));
-        assertTrue(failures.get(0).contains("auth/mine does not tell its scheme"), failures::toString);
+        assertTrue(failures.get(0).contains("auth/mine failed to return its scheme name"), failures::toString);
     }
 
     @Test

@@ -66,7 +66,7 @@ class ContextLoaderTest {
                 Storage.class.getClassLoader(), new Class<?>[] {Storage.class}, (proxy, method, arguments) -> null);
         Storage made = (Storage) new ContextLoader(loader).make(() -> nothing);
         String told = assertThrows(StorageException.class, made::log).getMessage();
-        assertEquals(nothing.getClass().getName() + " has no log: the method gave null", told);
+        assertEquals(nothing.getClass().getName() + " has no log: the method returned null", told);
     }
 
     private void assertEveryMethodIsPassedOn(Class<?> kind) throws Exception {

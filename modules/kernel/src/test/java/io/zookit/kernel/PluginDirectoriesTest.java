@@ -105,9 +105,9 @@ class PluginDirectoriesTest {
         PluginJar.storage("a.mapdb", "mapdb").version("2.0").write(jar("storage-mapdb/plugin/a.jar"));
         assertEquals(
                 List.of(
-                        "plugins/storage-mapdb: jars in plugins/storage-mapdb/plugin are never used. It looks like a copy that was made into"
-                                + " the directory and not in its place. Remove plugins/storage-mapdb and install the plugin again:"
-                                + " zkTool.sh plugin install."),
+                        "plugins/storage-mapdb: jars in plugins/storage-mapdb/plugin are never used. The"
+                                + " plugin was probably copied into the directory instead of replacing it. Remove"
+                                + " plugins/storage-mapdb and install the plugin again: zkTool.sh plugin install."),
                 failures(""));
     }
 
@@ -123,8 +123,9 @@ class PluginDirectoriesTest {
         PluginJar.storage("b.mine", "mine").write(jar("storage-mapdb/b.jar"));
         assertEquals(
                 List.of(
-                        "plugins/storage-mapdb: two plugins, a.mapdb in a.jar and b.mine in b.jar. Each has a directory of its own."
-                                + " Remove what is not wanted, or build the plugin again after mvn clean."),
+                        "plugins/storage-mapdb: two plugins, a.mapdb in a.jar and b.mine in b.jar. Each"
+                                + " plugin needs its own directory. Remove the unwanted jar, or rebuild the plugin"
+                                + " after mvn clean."),
                 failures(""));
     }
 
@@ -290,7 +291,8 @@ class PluginDirectoriesTest {
         Files.move(jar("storage-mapdb/a.jar"), jar("mapdb.jar"));
         assertEquals(
                 List.of(
-                        "plugins/mapdb.jar: a plugin has a directory of its own. Move its jars to plugins/<kind>-<id>/.",
+                        "plugins/mapdb.jar: each plugin needs its own directory. Move the plugin's jars to"
+                                + " plugins/<kind>-<id>/.",
                         "plugins/storage-mapdb: no provider of a plugin in this directory, not even a jar. Put the plugin's jars"
                                 + " there or remove it."),
                 failures(""));
@@ -310,9 +312,10 @@ class PluginDirectoriesTest {
         PluginJar.module("a.rocks").write(jar("storage-rocks/a.jar"));
         assertEquals(
                 List.of(
-                        "plugins/storage-rocks: no provider of a plugin in this directory. The module-info of a storage plugin says"
-                                + " provides io.zookit.spi.storage.StorageProvider with its provider; a jar without module-info names it in"
-                                + " META-INF/services. Put the plugin's jars there or remove it."),
+                        "plugins/storage-rocks: no provider of a plugin in this directory. The module-info"
+                                + " of a storage plugin must declare provides io.zookit.spi.storage.StorageProvider"
+                                + " with its provider; a jar without module-info names it in META-INF/services. Put"
+                                + " the plugin's jars there or remove it."),
                 failures("plugin.storage=rocks"));
     }
 
@@ -366,15 +369,15 @@ class PluginDirectoriesTest {
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(
                 List.of(
-                        "plugins/storage-rocks: a.rocks.Provider cannot be asked for its id: java.lang.IllegalStateException: no"
-                                + " id today"),
+                        "plugins/storage-rocks: a.rocks.Provider failed to return its id:"
+                                + " java.lang.IllegalStateException: no id today"),
                 failures("plugin.storage=rocks"));
         PluginJar.storage("a.rocks", "rocks", "", "if (true) throw new IllegalStateException(\"no disk today\");")
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(
                 List.of(
-                        "plugins/storage-rocks: the plugin storage/rocks cannot be made: java.lang.IllegalStateException: no disk"
-                                + " today"),
+                        "plugins/storage-rocks: the plugin storage/rocks cannot be created:"
+                                + " java.lang.IllegalStateException: no disk today"),
                 failures("plugin.storage=rocks"));
     }
 
@@ -571,8 +574,8 @@ class PluginDirectoriesTest {
                                 + " META-INF/services/ in a.jar lists [a.rocks.Other]. Make them equal.",
                         "storage/rocks: the setting \"a b\" cannot be written as a key. Use letters, digits, dots and dashes.",
                         "storage/rocks: the setting \"c\" has no description.",
-                        "storage/rocks: refuses its own defaults: storage.rocks.c=x (default): expected a whole number from 0 to"
-                                + " 9."),
+                        "storage/rocks: rejects its own default settings: storage.rocks.c=x (default):"
+                                + " expected a whole number from 0 to 9."),
                 PackagingCheck.check(plugins.resolve("storage-rocks"), directory));
         assertTrue(PackagingCheck.check(directory.resolve("nothing"), directory)
                 .get(0)

@@ -281,7 +281,7 @@ class PluginsTest {
                 List.of("plugin.auth=world,,ip: expected ids of plugins, separated by commas."),
                 failures(config("plugin.auth", "world,,ip"), source()));
         assertEquals(
-                List.of("plugin.auth=ip,ip: ip stands there twice. Remove one."),
+                List.of("plugin.auth=ip,ip: ip is listed twice. Remove one."),
                 failures(config("plugin.auth", "ip,ip"), source()));
     }
 
@@ -307,8 +307,8 @@ class PluginsTest {
             }
         };
         assertEquals(
-                List.of("given by the application: the plugin storage/nothing cannot be made:"
-                        + " java.lang.NullPointerException: create gave null"),
+                List.of("given by the application: the plugin storage/nothing cannot be created:"
+                        + " java.lang.NullPointerException: create returned null"),
                 failures(config("plugin.storage", "nothing"), source(nothing)));
     }
 
@@ -433,9 +433,9 @@ class PluginsTest {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {jar.toUri().toURL()}, PluginsTest.class.getClassLoader())) {
             assertEquals(
-                    List.of("StorageProvider cannot be made: java.util.ServiceConfigurationError:"
-                            + " io.zookit.spi.storage.StorageProvider: Provider a.rocks.Gone not found. A jar is missing or does"
-                            + " not fit to the others."),
+                    List.of("StorageProvider cannot be created: java.util.ServiceConfigurationError:"
+                            + " io.zookit.spi.storage.StorageProvider: Provider a.rocks.Gone not found. A jar is"
+                            + " missing or is incompatible with the others."),
                     failures(config(), PluginSource.several(PluginSource.services(loader), source())));
         }
     }

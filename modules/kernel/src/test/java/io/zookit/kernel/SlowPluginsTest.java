@@ -75,7 +75,7 @@ class SlowPluginsTest {
         named.await();
         watch.end();
         String line = lines.take();
-        assertTrue(line.startsWith("the start of the server has waited "), line);
+        assertTrue(line.startsWith("The start of the server has waited "), line);
         assertTrue(line.contains(" ms for the plugin session/mine in plugins/session-mine, which is at "), line);
         assertTrue(line.contains("SlowPluginsTest.java:"), line);
     }
@@ -109,11 +109,12 @@ class SlowPluginsTest {
         };
         Lives.startWatching(MINE, blocks, blocks, running, new PatientCalls(Thread::new, 1, lines::add));
         String start = lines.take();
-        assertTrue(start.contains("session/mine in plugins/session-mine has not ended its start after 1 ms"), start);
+        assertTrue(start.contains("session/mine in plugins/session-mine has not completed its start after 1 ms"
+                ), start);
         running.close();
         assertTrue(interrupted.await(1, TimeUnit.MINUTES), "the start goes on after the close");
         String close = lines.take();
-        assertTrue(close.contains("has not ended its close after 1 ms"), close);
+        assertTrue(close.contains("has not completed its close after 1 ms"), close);
         never.countDown();
     }
 }
