@@ -1,4 +1,4 @@
-/** The command line for clients: what {@code bin/zkCli.sh} starts, from the class path. */
+/** The command-line client, which {@code bin/zkCli.sh} starts from the class path. */
 module io.zookit.shell {
     requires io.zookit.client;
     requires io.zookit.tree;

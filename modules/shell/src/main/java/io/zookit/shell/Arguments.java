@@ -9,9 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words after a command's name, sorted into options and operands. Options may appear anywhere before {@code --}.
+ * The parsed arguments of a command: options and operands. Options may appear anywhere before {@code --}.
  *
- * @param operands the words that are no options
+ * @param operands the arguments that are not options
  */
 record Arguments(List<String> operands, Set<String> flags, Map<String, String> values) {
     /** Every word after this one is an operand. */
@@ -34,7 +34,7 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
         return texts;
     }
 
-    /** Sorts the words after the name of a command. */
+    /** Parses the words after the command name. */
     static Arguments of(Command command, List<String> words) {
         List<String> operands = new ArrayList<>();
         Set<String> flags = new HashSet<>();
@@ -65,18 +65,18 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
         return new Arguments(operands, flags, values);
     }
 
-    /** Several flags behind one dash, such as {@code -sw}. */
+    /** Returns whether several flags are combined after one dash, such as {@code -sw}. */
     private static boolean isCluster(Command command, String option) {
         return option.length() > 1
                 && option.chars().allMatch(letter -> command.flags().contains(Character.toString(letter)));
     }
 
-    /** Data may begin with a dash: it is what follows the path of a create or set. */
+    /** Returns whether the next operand is the data of a create or set, which may start with a dash. */
     private static boolean isData(Command command, List<String> operands) {
         return operands.size() == 1 && command.syntax().contains("data");
     }
 
-    /** The same with another first operand. */
+    /** Returns a copy with another first operand. */
     Arguments withPath(String path) {
         List<String> others = new ArrayList<>(operands);
         if (others.isEmpty()) {
@@ -117,7 +117,7 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
         return values.get(option);
     }
 
-    /** The whole number after an option. */
+    /** Returns the value of an option as an int, or the default. */
     int number(String option, int otherwise) {
         long number = longNumber(option, otherwise);
         if (number != (int) number) {
@@ -126,7 +126,7 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
         return (int) number;
     }
 
-    /** The whole number after an option. */
+    /** Returns the value of an option as a long, or the default. */
     long longNumber(String option, long otherwise) {
         String value = values.get(option);
         try {

@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/** The file of {@code -client-configuration}: properties under their full names, which count more than those of the process. */
+/**
+ * Reads the properties file of {@code -client-configuration}. Its keys are full property names and override the system
+ * properties.
+ */
 final class ClientConfiguration {
     private ClientConfiguration() {}
 
@@ -25,7 +28,7 @@ final class ClientConfiguration {
             throw CommandException.failed("-client-configuration " + file + " cannot be read: " + unreadable);
         }
         Map<String, String> all = new HashMap<>(process);
-        // Blanks at the end of a line belong to a value of this form, and are not seen.
+        // The properties format keeps trailing whitespace in values, where it is invisible to the user.
         given.stringPropertyNames()
                 .forEach(name -> all.put(name, given.getProperty(name, "").strip()));
         return all;

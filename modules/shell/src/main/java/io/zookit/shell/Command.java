@@ -3,17 +3,17 @@ package io.zookit.shell;
 import java.util.Set;
 
 /**
- * A command with a line of the form that ZooKeeper's command line reads: all that one has, and the few of {@link SessionCommands#OWN}. The others, with
- * options in the form of picocli, are {@link MoreCommand}s.
+ * A command that uses the syntax of Apache ZooKeeper's CLI: all of its commands, plus {@link SessionCommands#OWN}.
+ * Commands whose options picocli parses are {@link MoreCommand}s instead.
  *
- * @param name the first word of its line
- * @param syntax the rest of the line, as the help shows it
- * @param flags options without a value, without the dash
- * @param valued options whose next word is their value
- * @param operandsMin how many other words there are at least
+ * @param name the command name
+ * @param syntax the arguments, as shown in the help
+ * @param flags the options without a value, without the dash
+ * @param valued the options that take the next word as their value
+ * @param operandsMin the minimum number of operands
  */
 record Command(String name, String syntax, Set<String> flags, Set<String> valued, int operandsMin, Action action) {
-    /** What the command does. */
+    /** The implementation of a command. */
     interface Action {
         void run(Shell shell, Arguments arguments);
     }
@@ -22,7 +22,7 @@ record Command(String name, String syntax, Set<String> flags, Set<String> valued
         return name + " " + syntax;
     }
 
-    /** Whether its first operand is a znode. */
+    /** Returns whether the first operand is a znode path. */
     boolean isForPath() {
         return syntax.contains("path");
     }

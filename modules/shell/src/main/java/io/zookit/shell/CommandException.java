@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-/** A command that was not carried out. The message is all that is printed. */
+/** A command has failed. Only the message is printed. */
 final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -4,9 +4,9 @@ import io.zookit.shell.Subtree.Entry;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Two subtrees side by side, in one pass over each. */
+/** Compares two subtrees in a single pass over each. */
 final class Comparison {
-    /** What has to be done to the second one to make it like the first one. */
+    /** The operation that makes the second subtree match the first. */
     enum Kind {
         CREATE('+'),
         CHANGE('~'),
@@ -19,7 +19,7 @@ final class Comparison {
         }
     }
 
-    /** Hears of each difference, in the order of the trees. */
+    /** Receives each difference, in tree order. */
     interface Listener {
         void differs(Kind kind, Entry entry);
     }
@@ -55,7 +55,7 @@ final class Comparison {
         if (one == null || other == null) {
             return one == null ? 1 : -1;
         }
-        // A slash comes before every letter: children follow their parent at once.
+        // Sort the slash before every other character, so that children directly follow their parent.
         return one.place().replace('/', '\0').compareTo(other.place().replace('/', '\0'));
     }
 }

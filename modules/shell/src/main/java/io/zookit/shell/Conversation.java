@@ -15,9 +15,9 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** The command line at a terminal: lines that can be edited, completed and found again, and a prompt that says where one is. */
+/** The interactive terminal loop, with line editing, completion, history and a prompt that shows the current znode. */
 final class Conversation {
-    /** They hold passwords. */
+    /** Lines that are excluded from the history because they contain passwords. */
     private static final String NEVER_KEPT = "*addauth*";
 
     private static final int DEFAULT_COLUMNS = 80;
@@ -43,7 +43,7 @@ final class Conversation {
         this.reader = builder.build();
     }
 
-    /** Reads and carries out lines until there are no more; returns the exit code of the last one. */
+    /** Reads and executes lines until the input ends, and returns the exit code of the last one. */
     static int hold(Shell shell) throws IOException {
         try (Terminal terminal =
                 TerminalBuilder.builder().system(true).dumb(true).build()) {
@@ -73,7 +73,7 @@ final class Conversation {
                     exitCode = shell.isFinished() ? exitCode : code;
                 }
             } catch (UserInterruptException interrupted) {
-                // That line is not wanted; the next one may be.
+                // Ctrl-C discards the current line only.
             } catch (EndOfFileException end) {
                 return exitCode;
             }
@@ -81,7 +81,7 @@ final class Conversation {
         return exitCode;
     }
 
-    /** A command that is interrupted ends, and not the command line. */
+    /** Executes a line. Ctrl-C interrupts the command, not the shell. */
     private int execute(String line) {
         Thread current = Thread.currentThread();
         SignalHandler before = terminal.handle(Signal.INT, signal -> current.interrupt());
@@ -89,7 +89,7 @@ final class Conversation {
             return shell.executeLine(line);
         } finally {
             terminal.handle(Signal.INT, before);
-            // It may have come too late for the command.
+            // Clear an interrupt that arrived after the command had finished.
             boolean unused = Thread.interrupted();
         }
     }
@@ -102,7 +102,7 @@ final class Conversation {
         }
     }
 
-    /** Prints above the line that is being typed, whose prompt may have changed with the state. */
+    /** Prints above the line being edited, and refreshes the prompt because the state may have changed. */
     private void notice(String text) {
         if (reader instanceof LineReaderImpl line && reader.isReading()) {
             line.setPrompt(prompt());

@@ -5,7 +5,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code cp}. */
+/** The {@code cp} command, which copies a subtree. */
 @Command(
         name = "cp",
         description = "Copies a znode and all below it. Nothing is deleted, and ephemeral znodes are left out.")

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** {@code diff}. */
+/** The {@code diff} command, which lists the differences between two subtrees. */
 @Command(
         name = "diff",
         description = "Lists what has to be created (+), changed (~) and deleted (-) in the target to make it like the"

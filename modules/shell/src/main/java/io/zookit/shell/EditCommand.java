@@ -13,7 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code edit}. */
+/** The {@code edit} command, which opens a znode's data in an external editor. */
 @Command(
         name = "edit",
         description = "Opens the data of a znode in the editor that VISUAL or EDITOR names, and saves it"
@@ -28,7 +28,7 @@ final class EditCommand extends MoreCommand {
         Data before = Client.await(shell.client().get(znode, null));
         byte[] old = before.bytes() == null ? new byte[0] : before.bytes();
         try {
-            // For its owner alone, as all files that the JDK makes in this way.
+            // The JDK creates temporary files with owner-only permissions.
             Path file = Files.createTempFile("znode-", ".txt");
             Files.write(file, old);
             edit(shell, file);
@@ -44,7 +44,7 @@ final class EditCommand extends MoreCommand {
         }
     }
 
-    /** Editors end the last line with a line feed, which the data may not have had. */
+    /** Removes the final newline that editors add, if the original data had none. */
     static byte[] asBefore(byte[] old, byte[] edited) {
         if (endsWith(old, '\n') || !endsWith(edited, '\n')) {
             return edited;

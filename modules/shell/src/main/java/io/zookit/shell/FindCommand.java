@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code find}. */
+/** The {@code find} command, which selects znodes by name and stat. */
 @Command(name = "find", description = "Lists znodes by their names and facts.")
 final class FindCommand extends MoreCommand {
     @Parameters(arity = "0..1", paramLabel = "path", description = "Where to begin.")

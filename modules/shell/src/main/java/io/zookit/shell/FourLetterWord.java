@@ -7,16 +7,16 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Asks a server a four-letter word, which needs no session. */
+/** Sends a four-letter command to a server. No session is needed. */
 public final class FourLetterWord {
     private static final int PATIENCE_MILLIS = 5_000;
 
     private FourLetterWord() {}
 
     /**
-     * Asks over the port for clients.
+     * Sends a command to the plaintext client port.
      *
-     * @return all that the server has answered
+     * @return the complete response
      */
     public static String ask(String host, int port, String word) throws IOException {
         try (Socket socket = connected(host, port)) {
@@ -25,11 +25,11 @@ public final class FourLetterWord {
     }
 
     /**
-     * Asks over the port for TLS.
+     * Sends a command to the TLS client port and returns the response.
      *
-     * @param properties {@code zookeeper.ssl.*}, as for a client
-     * @throws IllegalArgumentException when a property cannot be used; the message says why
-     * @throws IOException when there is no answer; the message is for people
+     * @param properties the {@code zookeeper.ssl.*} properties, as for a client
+     * @throws IllegalArgumentException if a property is invalid; the message gives the reason
+     * @throws IOException if there is no response; the message is for users
      */
     public static String askByTls(String host, int port, String word, Map<String, String> properties)
             throws IOException {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grep}. */
+/** The {@code grep} command, which searches the data of znodes. */
 @Command(name = "grep", description = "Searches the data of znodes, line by line.")
 final class GrepCommand extends MoreCommand {
     @Parameters(index = "0", paramLabel = "pattern", description = "A regular expression.")

@@ -2,7 +2,7 @@ package io.zookit.shell;
 
 import java.util.Locale;
 
-/** Bytes as a table of hexadecimal numbers, sixteen a line, with the readable characters beside them. */
+/** Formats bytes as a hex dump: sixteen per line, with the printable characters alongside. */
 final class HexDump {
     private static final int LINE_BYTES = 16;
     private static final String RULE = "+--------+-------------------------------------------------+----------------+";

@@ -12,13 +12,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values as JSON, on one line. */
+/** Formats values as single-line JSON. */
 final class Json {
     private Json() {}
 
-    /**
-     * @param value a map with texts as keys, a list, a text, a number, a truth or {@code null}
-     */
+    /** @param value a map with string keys, a list, a string, a number, a boolean or {@code null} */
     static String text(@Nullable Object value) {
         StringBuilder text = new StringBuilder();
         write(text, value);
@@ -64,7 +62,7 @@ final class Json {
         text.append('"');
     }
 
-    /** The facts about a znode; zxids and sessions as everywhere, in hexadecimal digits. */
+    /** Returns the fields of a stat, with zxids and session ids in hexadecimal. */
     static Map<String, @Nullable Object> stat(Stat stat) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("czxid", "0x" + Long.toHexString(stat.czxid()));
@@ -81,7 +79,7 @@ final class Json {
         return fields;
     }
 
-    /** Data as text where it is text, and as base64 where it is not. */
+    /** Returns the data as a text field if it is valid UTF-8, otherwise as a Base64 field. */
     static Map<String, @Nullable Object> data(byte @Nullable [] bytes) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         String readable = bytes == null ? null : readable(bytes);
@@ -93,7 +91,7 @@ final class Json {
         return fields;
     }
 
-    /** The text of bytes that are one, else {@code null}. */
+    /** Decodes bytes as UTF-8, or returns {@code null} if they are not valid UTF-8. */
     static @Nullable String readable(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8

@@ -19,13 +19,13 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the command line: one command from the arguments, or a line after the other from standard input. */
+/** The entry point of the shell. Runs one command from the arguments, or reads commands from standard input. */
 public final class Main {
     static final int EXIT_DONE = 0;
     static final int EXIT_FAILED = 1;
     static final int EXIT_UNKNOWN_COMMAND = 127;
 
-    /** Set by the script where standard input is a terminal. */
+    /** Set by the script if standard input is a terminal. */
     private static final String PROMPT_PROPERTY = "zookit.prompt";
 
     /** Set by the script: whether standard output is a terminal. */
@@ -49,19 +49,19 @@ public final class Main {
             CLIENT_JVMFLAGS passes options to Java. Exit codes: 0 success, 1 failure, 127 unknown command.
             """;
 
-    /** By which charset Java has read the arguments. */
+    /** The charset with which Java has decoded the arguments. */
     private static final String ARGUMENTS_PROPERTY = "sun.jnu.encoding";
 
     private static final String UTF_8 = StandardCharsets.UTF_8.name();
-    /** What Java has put in place of a letter that this charset does not have. */
+    /** The replacement character that Java substitutes for bytes it cannot decode. */
     private static final char LOST_LETTER = '\uFFFD';
 
     private Main() {}
 
-    /** Ends the process with the exit code of the last command. */
+    /** Runs the shell and exits with the exit code of the last command. */
     public static void main(String[] args) throws IOException {
         Settings settings = settings(System.getenv(), Boolean.getBoolean(PROMPT_PROPERTY));
-        // Where no language is set, as in most containers, texts are what they are in znodes.
+        // Without a locale, as in most containers, use UTF-8 like the text in znodes.
         boolean plain = Charset.defaultCharset().equals(StandardCharsets.US_ASCII);
         PrintStream out = plain ? new PrintStream(System.out, true, StandardCharsets.UTF_8) : System.out;
         PrintStream err = plain ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
@@ -99,9 +99,7 @@ public final class Main {
                 home == null ? null : Path.of(home, ".zkcli_history"));
     }
 
-    /**
-     * @param properties of the process, which say how connections are protected
-     */
+    /** @param properties the system properties, which configure TLS and SASL */
     static int run(
             List<String> arguments,
             Map<String, String> properties,
@@ -154,7 +152,10 @@ public final class Main {
         }
     }
 
-    /** Whether nothing but the answer belongs on standard output: where ZooKeeper's command line does not know the command or its options. */
+    /**
+     * Returns whether standard output should contain only the result, without connection messages. That is the case for
+     * commands and options that Apache ZooKeeper's CLI does not have.
+     */
     private static boolean isPure(List<String> command) {
         int end = command.indexOf(Arguments.END_OF_OPTIONS);
         List<String> options = end < 0 ? command : command.subList(0, end);
@@ -165,7 +166,7 @@ public final class Main {
                         || SessionCommands.OWN.contains(command.get(0)));
     }
 
-    /** Distributions may leave JLine out. */
+    /** A distribution may omit JLine. */
     private static boolean hasLineEditing() {
         try {
             Class.forName("org.jline.reader.LineReader", false, Main.class.getClassLoader());
@@ -175,7 +176,7 @@ public final class Main {
         }
     }
 
-    /** The command line at a terminal that edits lines itself. */
+    /** Runs the interactive loop without JLine, leaving line editing to the terminal. */
     private static int conversation(Shell shell, InputStream in, PrintStream out) throws IOException {
         shell.onQuestion(question -> {
             print(out, question + Shell.GO_ON);
@@ -194,9 +195,7 @@ public final class Main {
         out.flush();
     }
 
-    /**
-     * @param before what happens before each line is read
-     */
+    /** @param before runs before each line is read */
     private static int lines(Shell shell, InputStream in, Runnable before) throws IOException {
         int exitCode = EXIT_DONE;
         while (!shell.isFinished()) {
@@ -213,7 +212,7 @@ public final class Main {
         return exitCode;
     }
 
-    /** Reads no further than the line: a command may take what follows as data. */
+    /** Reads one line without reading ahead, because a command may take the remaining input as data. */
     private static @Nullable String readLine(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int next = in.read();
@@ -229,7 +228,7 @@ public final class Main {
                 .stripTrailing();
     }
 
-    /** Takes the options before the command out of the words. */
+    /** Removes and parses the options that precede the command. */
     private static ClientOptions options(Deque<String> words, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
         while (!words.isEmpty() && words.peek().startsWith("-") && !isHelp(words.peek())) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code mirror}. */
+/** The {@code mirror} command, which makes one subtree equal to another. */
 @Command(
         name = "mirror",
         description = "Makes the target like the source: creates, changes and deletes. Ephemeral znodes are left out.")

@@ -2,7 +2,7 @@ package io.zookit.shell;
 
 import picocli.CommandLine.Option;
 
-/** What the commands of {@link MoreCommands} have in common. */
+/** Base class of the commands in {@link MoreCommands}. */
 abstract class MoreCommand {
     @Option(names = "--json", description = "Print one JSON value a line.")
     boolean json;
@@ -13,10 +13,10 @@ abstract class MoreCommand {
             description = "Print this.")
     boolean help;
 
-    /** Carries it out, after its options were filled in. */
+    /** Executes the command, after picocli has set its options. */
     abstract void run(Shell shell);
 
-    /** Says on the way that something could not be read. */
+    /** Prints an error if a znode could not be read. The command continues. */
     static void unreadable(Shell shell, Walk.Node node) {
         if (node.refusal() != null) {
             shell.err().println(Words.of(node.refusal()));

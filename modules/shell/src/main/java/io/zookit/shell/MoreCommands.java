@@ -5,7 +5,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.ParameterException;
 
-/** The commands that ZooKeeper's command line does not have. Their options are picocli's; it is loaded only when one of them is used. */
+/**
+ * The commands that Apache ZooKeeper's CLI does not have. Their options are parsed by picocli, which is loaded only
+ * when one of them is used.
+ */
 final class MoreCommands {
     private MoreCommands() {}
 
@@ -24,7 +27,7 @@ final class MoreCommands {
         };
     }
 
-    /** Carries out one of {@link Shell#MORE}. */
+    /** Executes one of {@link Shell#MORE}. */
     static void run(Shell shell, String name, List<String> words) {
         MoreCommand command = make(name);
         // An argument that starts with @ is a pattern or a name, not a file of arguments.

@@ -1,9 +1,9 @@
 package io.zookit.shell;
 
 /**
- * What a terminal shows before a line.
+ * The prompt of the interactive shell.
  *
- * @param state of the session, which may have a colour
+ * @param state the session state, kept separate so that it can be colored
  */
 record Prompt(String before, String state, String after) {
     @Override

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many znodes and bytes may be below a path. The limits stand in a znode below {@link ZnodePath#QUOTA}, at the same path, and what is used in
- * another one beside it.
+ * The commands for quotas on the znode count and bytes of a subtree. The limits are stored in a znode under the same
+ * path below {@link ZnodePath#QUOTA}, and the usage in a sibling of that znode.
  */
 final class QuotaCommands {
     private static final Set<String> OPTIONS = Set.of("n", "b", "N", "B");
@@ -71,7 +71,7 @@ final class QuotaCommands {
         warnIfLess(shell, wanted, numbers(shell, ZnodePath.child(quota, QuotaNumbers.USED)));
     }
 
-    /** Where the quota of a znode stands. The root can have none. */
+    /** Returns the path under which a znode's quota is stored. The root cannot have a quota. */
     private static String quota(String path) {
         String quota = ZnodePath.QUOTA + path;
         String problem = Words.problem(quota);
@@ -85,7 +85,7 @@ final class QuotaCommands {
         return arguments.longNumber(option, least) < least;
     }
 
-    /** Other numbers where an option names one; both hard limits are there from then on, as for Apache ZooKeeper's command line. */
+    /** Applies the limits given as options. Both hard limits are always written, as by Apache ZooKeeper's CLI. */
     private static QuotaNumbers with(QuotaNumbers numbers, Arguments arguments) {
         return numbers.withLimits(
                 arguments.longNumber("n", numbers.count()),
@@ -94,7 +94,7 @@ final class QuotaCommands {
                 arguments.longNumber("B", numbers.byteHardLimit()));
     }
 
-    /** One znode counts towards one quota: neither a parent nor a descendant may have another. */
+    /** Rejects nested quotas: no ancestor or descendant may have one, because a znode counts toward only one quota. */
     private static void checkThatNoOtherIsAround(Shell shell, String path) {
         Deque<String> open = new ArrayDeque<>(List.of(path));
         while (!open.isEmpty()) {
@@ -185,7 +185,7 @@ final class QuotaCommands {
         }
     }
 
-    /** The children of a znode; none when it is not there. */
+    /** Returns the children of a znode, or an empty list if it does not exist. */
     private static List<String> names(Shell shell, String path) {
         try {
             return Client.await(shell.client().children(path, null)).names();
@@ -223,7 +223,7 @@ final class QuotaCommands {
         }
     }
 
-    /** Another client may have been faster: that failure changes nothing. */
+    /** Rethrows a failure unless it has the expected code, which a concurrent client may cause. */
     private static void expect(ErrorCode code, ClientException failure) {
         if (failure.code() != code) {
             throw failure;

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What looks at znodes. */
+/** The commands that read znodes. */
 final class ReadCommands {
     private static final Set<String> NO_VALUES = Set.of();
-    /** After one dash of two. */
+    /** The {@code --json} option, without its first dash. */
     private static final String JSON = "-json";
-    /** Where data goes as it is: a file, or {@code -}. */
+    /** The option that writes raw data to a file, or to standard output for {@code -}. */
     private static final String OUTPUT = "o";
 
     private ReadCommands() {}
@@ -44,7 +44,7 @@ final class ReadCommands {
                 new Command("getAllChildrenNumber", "path", flags(), NO_VALUES, 1, ReadCommands::descendants));
     }
 
-    /** With the one that all of them have. */
+    /** Returns the given flags plus {@code --json}. */
     private static Set<String> flags(String... own) {
         Set<String> flags = new HashSet<>(List.of(own));
         flags.add(JSON);
@@ -67,7 +67,7 @@ final class ReadCommands {
         }
     }
 
-    /** In the order of ZooKeeper's command line: all children of a znode, before what is below the first of them. */
+    /** Prints in the order of Apache ZooKeeper's CLI: all children of a znode first, then the descendants of each. */
     private static void listTree(Shell shell, Arguments arguments) {
         String top = arguments.path();
         Consumer<WatchEvent> watcher = shell.watcher(arguments);
@@ -88,7 +88,10 @@ final class ReadCommands {
         shell.out().println(arguments.has(JSON) ? Json.text(path) : path);
     }
 
-    /** What hears of changes; also where a second word asks for it, as lines did before there was {@code -w}. */
+    /**
+     * Returns the watcher requested by {@code -w} or by the deprecated second operand, or {@code null} if there is
+     * none.
+     */
     private static @Nullable Consumer<WatchEvent> watcher(Shell shell, Arguments arguments, String name, String usage) {
         if (arguments.operands().size() == 1) {
             return shell.watcher(arguments);
@@ -151,7 +154,9 @@ final class ReadCommands {
         printStat(shell, arguments, data.stat());
     }
 
-    /** Version and client addresses of the members, as programs that rebalance take them. */
+    /**
+     * Returns the configuration version and the members' client addresses, in the form that rebalancing programs read.
+     */
     private static String connectString(String members) {
         StringBuilder servers = new StringBuilder();
         String version = "";

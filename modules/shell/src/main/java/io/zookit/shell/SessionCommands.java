@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** What concerns the session and the command line itself. */
+/** The commands for the session and the shell itself. */
 final class SessionCommands {
     private static final int HISTORY_SHOWN = 11;
 
-    /** Those that ZooKeeper's command line does not have. */
+    /** The commands that Apache ZooKeeper's CLI does not have. */
     static final Set<String> OWN = Set.of("cd", "pwd", "help", "exit");
 
     private SessionCommands() {}
@@ -42,7 +42,7 @@ final class SessionCommands {
     private static void authenticate(Shell shell, Arguments arguments) {
         List<String> operands = arguments.operands();
         String secret = operands.size() > 1 ? operands.get(1) : "";
-        // A refusal ends the session, which is printed as an event.
+        // Rejected credentials end the session, which is printed as an event.
         var unused = shell.client()
                 .authenticate(operands.get(0), secret.getBytes(StandardCharsets.UTF_8))
                 .whenComplete((accepted, failure) -> {

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the process that the command line runs in says about it.
+ * The settings that the shell takes from its environment.
  *
- * @param terminal whether a person sits in front of it
- * @param colour whether the terminal shows colours, and they are wanted
+ * @param terminal whether the shell is interactive
+ * @param colour whether to use colors
  * @param editor the command that edits a file
- * @param history where the lines of earlier sessions are kept; {@code null} for nowhere
+ * @param history the history file, or {@code null} for none
  */
 record Settings(
         boolean terminal,

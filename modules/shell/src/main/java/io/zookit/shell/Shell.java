@@ -20,12 +20,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A session of the command line: a client, what was typed, where it stands in the tree, and where answers are printed. */
+/** The state of a running shell: its client, history, current znode and streams. Dispatches commands. */
 final class Shell implements AutoCloseable {
-    /** The commands of {@link MoreCommands}, by names that can be known without loading picocli. */
+    /** The names of the {@link MoreCommands}, listed here so that they are available without loading picocli. */
     static final List<String> MORE = List.of("cp", "diff", "du", "edit", "find", "grep", "mirror", "tree", "watch");
 
-    /** Commands that look at where the command line stands when no path is given. */
+    /** The commands whose path defaults to the current znode. */
     private static final List<String> LOOKING = List.of("ls", "get", "stat", "getAcl");
 
     /** The commands that may have changed znodes when they are interrupted. */
@@ -44,7 +44,7 @@ final class Shell implements AutoCloseable {
 
     static final String INTERRUPTED = "Interrupted.";
 
-    /** Ends each question; y alone is a yes. */
+    /** The suffix of every confirmation prompt. Only "y" confirms. */
     static final String GO_ON = " Go on? [y/N] ";
 
     private final Map<String, Command> commands = new TreeMap<>();
@@ -54,12 +54,14 @@ final class Shell implements AutoCloseable {
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
-    /** The same for every watch: a client tells each of its watchers of a change once. */
+    /** One instance for all watches, because the client notifies each distinct watcher once per event. */
     private final Consumer<WatchEvent> eventPrinter = this::printEvent;
 
     private String servers;
     private @Nullable Client client;
-    /** Where relative paths begin. In a script there are none before the first {@code cd}. */
+    /**
+     * The base of relative paths. In a script it is null, and relative paths are invalid, until the first {@code cd}.
+     */
     private @Nullable String place;
 
     private volatile SessionState state = SessionState.CONNECTING;
@@ -71,8 +73,8 @@ final class Shell implements AutoCloseable {
     private boolean finished;
 
     /**
-     * @param options how to connect; its listener is not used
-     * @param in what commands read that take data from standard input
+     * @param options the connection options; their listeners are not used
+     * @param in the source for commands that read data from standard input
      */
     Shell(ClientOptions options, Settings settings, InputStream in, PrintStream out, PrintStream err) {
         this.options = options;
@@ -134,7 +136,7 @@ final class Shell implements AutoCloseable {
         } catch (ClientException failure) {
             throw CommandException.failed(describe(name, failure));
         } catch (IllegalArgumentException wrong) {
-            // What the client does not take is no reason to end the command line, and the session with it.
+            // An argument that the client rejects must not end the shell and its session.
             throw CommandException.failed(String.valueOf(wrong.getMessage()));
         } finally {
             out.flush();
@@ -178,16 +180,16 @@ final class Shell implements AutoCloseable {
         return arguments.withPath(numbered ? beginning(arguments.path()) : path(arguments.path()));
     }
 
-    /** What a number is added to: it may end with a slash. */
+    /** Resolves the path prefix of a sequential znode, which may end with a slash. */
     private String beginning(String typed) {
         String example = path(typed + "1");
         return example.substring(0, example.length() - 1);
     }
 
     /**
-     * The complete path of what was typed.
+     * Resolves a typed path to an absolute one.
      *
-     * @throws CommandException when it is none
+     * @throws CommandException if it is invalid
      */
     String path(String typed) {
         String path = place == null ? typed : resolve(place, typed);
@@ -210,7 +212,7 @@ final class Shell implements AutoCloseable {
         return "/" + String.join("/", names);
     }
 
-    /** Where the command line stands. */
+    /** Returns the path of the current znode. */
     String place() {
         return place == null ? ZnodePath.ROOT : place;
     }
@@ -226,13 +228,13 @@ final class Shell implements AutoCloseable {
         return client;
     }
 
-    /** What hears of changes when a command asks for it by {@code -w}. */
+    /** Returns the event printer if the command has {@code -w}, otherwise {@code null}. */
     @Nullable
     Consumer<WatchEvent> watcher(Arguments arguments) {
         return arguments.has("w") ? eventPrinter : null;
     }
 
-    /** What prints each change that it hears of. */
+    /** Returns the watcher that prints each event. */
     Consumer<WatchEvent> eventPrinter() {
         return eventPrinter;
     }
@@ -276,18 +278,18 @@ final class Shell implements AutoCloseable {
         printsEvents = wanted;
     }
 
-    /** Sets the listener that is told what happens while a line is typed. */
+    /** Sets the destination of events and warnings, which may arrive while a line is being typed. */
     void onNotice(Consumer<String> listener) {
         notices = listener;
         warnings = listener;
     }
 
-    /** Says at once what a command that waits for a server would say when it gives up. */
+    /** Prints a connection failure immediately, instead of only when a waiting command times out. */
     private void warn(String trouble) {
         warnings.accept(trouble + "\nThe client goes on trying.");
     }
 
-    /** What a terminal shows before a line: where the shell is connected, and in which znode it is. */
+    /** Returns the prompt, which shows the servers, the session state and the current znode. */
     Prompt prompt() {
         return new Prompt(
                 "[zk: " + servers + "(",
@@ -295,19 +297,17 @@ final class Shell implements AutoCloseable {
                 ") " + (place().equals("/") ? "" : place() + " ") + history().size() + "] ");
     }
 
-    /** How to ask before much is deleted; without that, nothing is asked. */
+    /** Sets the confirmation prompt for large deletions. Without one, they proceed unconfirmed. */
     void onQuestion(Predicate<String> asking) {
         confirmation = asking;
     }
 
-    /** Whether a person is asked before much is deleted. */
+    /** Returns whether large deletions need confirmation. */
     boolean asks() {
         return confirmation != null;
     }
 
-    /**
-     * @throws CommandException when the answer is no
-     */
+    /** @throws CommandException if the user declines */
     void confirm(String question) {
         if (confirmation != null && !confirmation.test(question)) {
             throw CommandException.failed("Nothing was changed.");
@@ -315,9 +315,9 @@ final class Shell implements AutoCloseable {
     }
 
     /**
-     * Leaves the servers of now for others.
+     * Closes the current session and connects to the given servers.
      *
-     * @throws IllegalArgumentException when this names no servers; then it stays with those of now
+     * @throws IllegalArgumentException if the connect string is invalid; the current session is then kept
      */
     void connect(String where) {
         Client.checkServers(where);
@@ -335,7 +335,7 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    /** How to reach other servers. */
+    /** Returns the client options, for connections to other servers. */
     ClientOptions options() {
         return options;
     }
@@ -344,7 +344,7 @@ final class Shell implements AutoCloseable {
         return settings;
     }
 
-    /** The commands that ZooKeeper's command line has, too. */
+    /** Prints the usage of the commands shared with Apache ZooKeeper's CLI. */
     void printUsage() {
         err.println("ZooKeeper -server host:port -client-configuration properties-file cmd args");
         commands.values().stream()
@@ -352,7 +352,7 @@ final class Shell implements AutoCloseable {
                 .forEach(command -> err.println("\t" + command.usage()));
     }
 
-    /** How a command that ZooKeeper's command line has, too, is written; empty when there is none. */
+    /** Returns the usage line of a command, or an empty string if it is unknown or parsed by picocli. */
     String usage(String name) {
         Command command = commands.get(name);
         return command == null ? "" : command.usage();

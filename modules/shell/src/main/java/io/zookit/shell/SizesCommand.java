@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code du}. */
+/** The {@code du} command, which shows the znode count and data size of subtrees. */
 @Command(name = "du", description = "Shows where the znodes and their bytes are.")
 final class SizesCommand extends MoreCommand {
     @Parameters(arity = "0..1", paramLabel = "path", description = "Where to begin.")
@@ -25,7 +25,7 @@ final class SizesCommand extends MoreCommand {
     @Option(names = "-n", paramLabel = "count", description = "Show the znodes with most data instead.")
     int largest;
 
-    /** What a znode and all below it have. */
+    /** The totals of one subtree. */
     private static final class Sum {
         private final String path;
         private final int depth;

@@ -15,7 +15,10 @@ import java.util.Date;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** How stats and ACLs are written, as scripts read them from ZooKeeper's command line. */
+/**
+ * Formats stats and ACLs exactly like Apache ZooKeeper's CLI, because scripts parse them. Also parses ACLs, and reads
+ * and writes raw data.
+ */
 final class Texts {
     private static final String PERMISSION_LETTERS = "cdrwa";
     private static final int[] PERMISSION_BITS = {
@@ -27,12 +30,12 @@ final class Texts {
 
     private static final long TTL_MARK = 0xff;
     private static final int TTL_SHIFT = 56;
-    /** In the place of a file's name: standard input or output. */
+    /** The file name that means standard input or output. */
     private static final String STANDARD = "-";
 
     private Texts() {}
 
-    @SuppressWarnings("JavaUtilDate") // Its text is what scripts know.
+    @SuppressWarnings("JavaUtilDate") // Scripts expect the format of Date.
     static void print(Stat stat, PrintStream out) {
         out.println("cZxid = 0x" + Long.toHexString(stat.czxid()));
         out.println("ctime = " + new Date(stat.ctime()));
@@ -47,12 +50,12 @@ final class Texts {
         out.println("numChildren = " + stat.numChildren());
     }
 
-    /** An entry as {@code 'scheme,'id: letters}, on two lines. */
+    /** Prints an ACL entry as {@code 'scheme,'id: letters}, on two lines. */
     static void print(Acl entry, PrintStream out) {
         out.println("'" + entry.id().scheme() + ",'" + entry.id().id() + "\n: " + letters(entry));
     }
 
-    /** What an entry allows, a letter for each permission. */
+    /** Returns the permissions of an entry, one letter each. */
     static String letters(Acl entry) {
         StringBuilder letters = new StringBuilder();
         for (int i = 0; i < PERMISSION_BITS.length; i++) {
@@ -63,13 +66,13 @@ final class Texts {
         return letters.toString();
     }
 
-    /** Whether a znode belongs to a session; containers and those with a time to live have other marks in the same place. */
+    /** Returns whether a session owns a znode. Container and TTL znodes use the same field for special values. */
     static boolean isEphemeral(Stat stat) {
         long owner = stat.ephemeralOwner();
         return owner != 0 && owner != Long.MIN_VALUE && owner >>> TTL_SHIFT != TTL_MARK;
     }
 
-    /** All bytes of a file, or of what stands in for standard input. */
+    /** Reads all bytes of a file, or of standard input for {@code -}. */
     static byte[] read(String source, InputStream in) {
         try {
             return source.equals(STANDARD) ? in.readAllBytes() : Files.readAllBytes(Path.of(source));
@@ -78,7 +81,7 @@ final class Texts {
         }
     }
 
-    /** Writes bytes as they are. */
+    /** Writes raw bytes to a file, or to standard output for {@code -}. */
     static void write(byte[] bytes, String target, PrintStream out) {
         try {
             if (target.equals(STANDARD)) {
@@ -91,7 +94,7 @@ final class Texts {
         }
     }
 
-    /** Entries {@code scheme:id:letters}, with commas between them. */
+    /** Parses comma-separated entries of the form {@code scheme:id:letters}. */
     static List<Acl> accessList(String text) {
         List<Acl> entries = new ArrayList<>();
         for (String part : splitEntries(text)) {
@@ -123,9 +126,9 @@ final class Texts {
     }
 
     /**
-     * The opposite of {@link #text}.
+     * Parses an entry; the inverse of {@link #text}.
      *
-     * @throws IllegalArgumentException when it has another form
+     * @throws IllegalArgumentException if it is malformed
      */
     static Acl entry(String text) {
         int first = text.indexOf(':');
@@ -138,7 +141,7 @@ final class Texts {
                 new Id(text.substring(0, first), text.substring(first + 1, last)));
     }
 
-    /** An entry as {@code scheme:id:letters}. */
+    /** Formats an entry as {@code scheme:id:letters}. */
     static String text(Acl entry) {
         return entry.id().scheme() + ":" + entry.id().id() + ":" + letters(entry);
     }

@@ -48,9 +48,7 @@ abstract class TransferCommand extends MoreCommand {
                 + " deleted";
     }
 
-    /**
-     * @throws CommandException when the source has no znode
-     */
+    /** @throws CommandException if the source is empty */
     void checkSource(Subtree from) {
         if (!from.entries().hasNext()) {
             throw CommandException.failed("There is nothing at " + source);

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tree}. */
+/** The {@code tree} command, which draws a subtree. */
 @Command(name = "tree", description = "Shows a znode and all below it as a tree.")
 final class TreeCommand extends MoreCommand {
     @Parameters(arity = "0..1", paramLabel = "path", description = "Where to begin.")
@@ -22,7 +22,7 @@ final class TreeCommand extends MoreCommand {
     @Option(names = "-s", description = "Show version, bytes and kind, too.")
     boolean facts;
 
-    /** How many siblings are still to come on each level down to the current znode. */
+    /** The number of siblings still to be printed on each level down to the current znode. */
     private final List<Integer> left = new ArrayList<>(List.of(0));
 
     @Override

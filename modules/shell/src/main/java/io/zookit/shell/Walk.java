@@ -22,12 +22,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The znodes of a subtree, parents first and siblings by name: the order in which a person reads a tree. Many are asked for ahead, and only
- * those and the names that are still to come are in memory. What is deleted meanwhile is left out.
+ * Iterates over a subtree depth-first, with parents first and siblings in name order. Requests are pipelined, and only
+ * the prefetched znodes and the names still to visit are held in memory. Znodes that are deleted during the traversal
+ * are skipped.
  */
 final class Walk implements Iterator<Walk.Node> {
     private static final int AHEAD = 200;
-    /** Data may be long. */
+    /** Fewer znodes are prefetched with their data, which may be large. */
     private static final int AHEAD_WITH_CONTENT = 16;
     /** Bounds the total path length of the znodes that are read ahead. */
     private static final int AHEAD_CHARS = 1024 * 1024;
@@ -36,9 +37,9 @@ final class Walk implements Iterator<Walk.Node> {
      * One znode.
      *
      * @param depth 0 for the top of the subtree
-     * @param data {@code null} when it was not asked for, or is not there
-     * @param acl empty when it was not asked for
-     * @param refusal why its children, or its data, are not known
+     * @param data {@code null} if it was not requested or the znode has none
+     * @param acl empty if it was not requested
+     * @param refusal the error that prevented reading the znode, or {@code null}
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Node(
@@ -50,9 +51,9 @@ final class Walk implements Iterator<Walk.Node> {
             List<Acl> acl,
             @Nullable ClientException refusal) {
         /**
-         * The same, for a command that needs all of them.
+         * Returns this node, for commands that cannot skip unreadable znodes.
          *
-         * @throws ClientException when the server has refused to show it
+         * @throws ClientException if the server refused to read it
          */
         Node readable() {
             if (refusal != null) {
@@ -117,25 +118,25 @@ final class Walk implements Iterator<Walk.Node> {
     }
 
     /**
-     * Begins at a znode.
+     * Starts a traversal at a znode.
      *
-     * @throws ClientException when the top is not there
+     * @throws ClientException if that znode does not exist
      */
     static Walk over(Client client, String top, boolean withContent) {
         return over(client, top, withContent, Integer.MAX_VALUE);
     }
 
     /**
-     * The same down to a depth.
+     * Starts a traversal with a depth limit.
      *
-     * @param depthMax 0 for the top alone
+     * @param depthMax 0 for the top only
      */
     static Walk over(Client client, String top, boolean withContent, int depthMax) {
         return begun(new Walk(client, top, withContent, depthMax, null), client, top);
     }
 
     /**
-     * The whole subtree, with a watch for the children of each znode.
+     * Starts a traversal that sets a child watch on each znode.
      *
      * @param watcher {@code null} for no watches
      */
@@ -146,7 +147,7 @@ final class Walk implements Iterator<Walk.Node> {
     private static Walk begun(Walk walk, Client client, String top) {
         walk.advance();
         if (walk.next == null) {
-            // Says in the server's words that it is missing.
+            // Throws the server's own error for the missing znode.
             Client.await(client.stat(top, null));
         }
         return walk;

@@ -14,13 +14,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code watch}. */
+/** The {@code watch} command, which prints the changes of a subtree as they happen. */
 @Command(
         name = "watch",
         description = "Prints each change of a znode and of all below it, until it is interrupted."
                 + " What changes while no server is connected is not printed.")
 final class WatchCommand extends MoreCommand {
-    /** The client stops reading when so many are not printed yet. */
+    /** The capacity of the event queue. When it is full, the client stops reading. */
     private static final int UNPRINTED_MAX = 1000;
 
     private static final int LOOK_MILLIS = 100;
@@ -48,13 +48,13 @@ final class WatchCommand extends MoreCommand {
         } catch (InterruptedException asked) {
             shell.err().println("No longer watching " + top);
         } finally {
-            // Also when the watch does not stand yet: its request may wait for a server. Those of addWatch stay.
+            // Also covers a watch whose request is still waiting for a server. Watches set by addWatch remain.
             over = true;
             client.unwatch(top, watcher);
         }
     }
 
-    /** Without a session there would be none for ever. */
+    /** Waits for the next event. Fails if the session ends, because no event could arrive any more. */
     private static WatchEvent next(Shell shell, BlockingQueue<WatchEvent> events) throws InterruptedException {
         WatchEvent event = events.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         while (event == null) {
@@ -66,7 +66,7 @@ final class WatchCommand extends MoreCommand {
         return event;
     }
 
-    /** Holds the client up while the queue is full. */
+    /** Blocks the callback thread while the queue is full. */
     private void put(BlockingQueue<WatchEvent> events, WatchEvent event) {
         try {
             boolean taken = false;

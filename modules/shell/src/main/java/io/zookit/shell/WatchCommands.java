@@ -7,7 +7,7 @@ import io.zookit.client.WatchType;
 import java.util.List;
 import java.util.Set;
 
-/** Watches of their own, which stay until they are removed. */
+/** The commands that add persistent watches and remove watches. */
 final class WatchCommands {
     private static final String SYNTAX = "[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE]"
             + " - default is PERSISTENT_RECURSIVE";
@@ -45,7 +45,7 @@ final class WatchCommands {
         Client.await(shell.client().removeWatches(arguments.path(), type, arguments.has("l")));
     }
 
-    /** What ZooKeeper's clients call an event. */
+    /** Returns the name that Apache ZooKeeper's clients use for an event type. */
     static String name(WatchEvent.Type type) {
         return switch (type) {
             case CREATED -> "NodeCreated";

@@ -11,9 +11,9 @@ import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import picocli.CommandLine;
 
-/** What the word under the cursor may become: a command, one of its options, or the path of a znode. */
+/** Completes the word at the cursor to a command, an option or a znode path. */
 final class WordCompleter implements Completer {
-    /** So long a person waits for a key. */
+    /** The time limit for listing children, while the user waits for the completion. */
     private static final int PATIENCE_MILLIS = 2_000;
 
     private static final int SHOWN_MAX = 1_000;
@@ -34,7 +34,7 @@ final class WordCompleter implements Completer {
         } else if (line.words().get(0).equals("help")) {
             commands().forEach(name -> candidates.add(new Candidate(name)));
         } else {
-            // What is below may be meant, too: no space follows.
+            // Append no space, because the user may continue with a child.
             paths(word)
                     .forEach(path -> candidates.add(new Candidate(
                             path, path.substring(path.lastIndexOf('/') + 1), null, null, null, null, false)));
@@ -74,7 +74,7 @@ final class WordCompleter implements Completer {
         return matching;
     }
 
-    /** Paths that begin with a word, in the way in which it begins. */
+    /** Returns the paths that complete a word, keeping the part already typed, whether relative or absolute. */
     private List<String> paths(String word) {
         int slash = word.lastIndexOf('/');
         String typed = word.substring(0, slash + 1);
@@ -89,7 +89,7 @@ final class WordCompleter implements Completer {
                     .map(name -> (typed.isEmpty() && name.startsWith("-") ? "./" : typed) + name)
                     .toList();
         } catch (ExecutionException | TimeoutException | CommandException unknown) {
-            // There is nothing to offer; the command itself will say why.
+            // Offer nothing; running the command will report the error.
             return List.of();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

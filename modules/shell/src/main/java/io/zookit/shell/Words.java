@@ -5,7 +5,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
-/** What is said about a request that failed: the words that scripts know from ZooKeeper's command line. */
+/** Error messages for failed requests, worded exactly as in Apache ZooKeeper's CLI because scripts parse them. */
 final class Words {
     static final String MAY_HAVE_HAPPENED = "The change may have been made all the same.";
 
@@ -37,7 +37,9 @@ final class Words {
         return words + reason(failure) + (failure.mayHaveHappened() ? "\n" + MAY_HAVE_HAPPENED : "");
     }
 
-    /** Without a connection there is no log to look at but the server's. */
+    /**
+     * Returns the details of a connection or authentication failure, which would otherwise be only in the server's log.
+     */
     private static String reason(ClientException failure) {
         boolean unserved = failure.code() == ErrorCode.CONNECTION_LOSS || failure.code() == ErrorCode.AUTH_FAILED;
         return unserved ? "\n" + failure.getMessage() : "";
@@ -66,7 +68,7 @@ final class Words {
         };
     }
 
-    /** What is wrong with a path, or {@code null}. */
+    /** Returns why a path is invalid, or {@code null} if it is valid. */
     static @Nullable String problem(String path) {
         if (path.isEmpty()) {
             return "Path length must be > 0";

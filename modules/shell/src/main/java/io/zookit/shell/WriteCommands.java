@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What changes znodes. */
+/** The commands that modify znodes. */
 final class WriteCommands {
     private static final int DELETES_AT_ONCE = 1000;
-    /** A person is asked before more than that. */
+    /** Deleting more znodes than this needs confirmation. */
     private static final int DELETES_WITHOUT_QUESTION = 20;
-    /** Where data comes from as it is: a file, or {@code -}. */
+    /** The option that reads raw data from a file, or from standard input for {@code -}. */
     private static final String INPUT = "i";
 
     private WriteCommands() {}
@@ -85,7 +85,7 @@ final class WriteCommands {
         shell.err().println("Created " + path);
     }
 
-    /** What a file or standard input holds, when the line says so. */
+    /** Returns the data named by {@code -i}, or {@code null} without that option. */
     private static byte @Nullable [] input(Shell shell, Arguments arguments) {
         String source = arguments.value(INPUT);
         return source == null ? null : Texts.read(source, shell.in());
@@ -149,7 +149,7 @@ final class WriteCommands {
     private static void delete(Shell shell, Arguments arguments) {
         arguments.requireAtMost(arguments.isNumber(1) ? 2 : 1);
         if (arguments.operands().size() > 1) {
-            // ZooKeeper's command line does not look at that version either.
+            // Apache ZooKeeper's CLI ignores this version too.
             shell.err()
                     .println("'delete path [version]' has been deprecated."
                             + " Please use 'delete [-v version] path' instead.");
@@ -172,7 +172,7 @@ final class WriteCommands {
     }
 
     /**
-     * Deletes many at once. What another client has deleted meanwhile is gone, as was wanted.
+     * Deletes znodes with pipelined requests, ignoring those that no longer exist.
      *
      * @param paths children before their parents
      */
@@ -229,7 +229,7 @@ final class WriteCommands {
         }
     }
 
-    /** All members: from the option, or from a file as servers write it. */
+    /** Returns the new member list, from {@code -members} or from a file in the servers' format. */
     private static @Nullable String members(Shell shell, Arguments arguments) {
         String file = arguments.value("file");
         if (file == null) {
@@ -247,7 +247,7 @@ final class WriteCommands {
         return value == null ? null : value.toLowerCase(Locale.ROOT);
     }
 
-    /** The version of the members that are to be replaced, in hexadecimal digits as {@code config} prints it. */
+    /** Returns the expected configuration version, given in hexadecimal as {@code config} prints it. */
     private static long membersVersion(Arguments arguments) {
         String text = arguments.values().get("v");
         try {

@@ -1,4 +1,4 @@
-/** A command line that speaks to a running server, with the commands, output and exit codes of ZooKeeper's own. */
+/** A command-line client with the commands, output and exit codes of Apache ZooKeeper's CLI. */
 @NullMarked
 package io.zookit.shell;
 
