@@ -1,4 +1,4 @@
-/** Tools for stored data and configurations, to be used while no server runs. */
+/** The commands of {@code zkTool.sh} for stored data, configurations, backups and plugins. */
 module io.zookit.cli {
     requires io.zookit.backup;
     requires io.zookit.client;

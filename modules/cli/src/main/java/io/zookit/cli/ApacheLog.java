@@ -15,30 +15,31 @@ import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps through one log file in the format of Apache's: a header of 16 bytes, then entries of a checksum, a length, a transaction and a
- * closing byte. Unlike a storage it goes on after an entry whose checksum is wrong, for that is what people look for.
+ * Reads one transaction log file in Apache ZooKeeper's format: a 16-byte header, then entries that consist of a
+ * checksum, a length, a transaction and an end byte. Unlike a storage plugin, it continues after an entry with a wrong
+ * checksum, so that such entries can be inspected and repaired.
  */
 final class ApacheLog implements AutoCloseable {
-    /** Magic, version, and an identification that is 0 or, from a server of ours, how far the file was synced. */
+    /** The file header. The {@code dbid} is 0 or, in a file written by Zookit, records how far the file was synced. */
     record Header(int magic, int version, long dbid) {}
 
     /**
-     * An entry as it stands in the file.
+     * One raw entry.
      *
-     * @param checksum the one that is recorded
-     * @param record the transaction
+     * @param checksum the stored checksum
+     * @param record the serialized transaction
      */
     record Entry(long checksum, byte[] record) {
         boolean isSound() {
             return checksum == checksumOf(record);
         }
 
-        /** The same with the checksum that fits. */
+        /** Returns a copy with the correct checksum. */
         Entry repaired() {
             return new Entry(checksumOf(record), record);
         }
 
-        /** The transaction, or {@code null} when the bytes are none. */
+        /** Returns the transaction, or {@code null} if it cannot be decoded. */
         @Nullable
         LoggedTxn txn() {
             try {
@@ -48,7 +49,7 @@ final class ApacheLog implements AutoCloseable {
             }
         }
 
-        /** The bytes of the entry. */
+        /** Returns the entry in its file format. */
         byte[] bytes() {
             return ByteBuffer.allocate(Long.BYTES + Integer.BYTES + record.length + 1)
                     .putLong(checksum)
@@ -94,9 +95,9 @@ final class ApacheLog implements AutoCloseable {
     }
 
     /**
-     * The next entry, or {@code null} at the end, which is that of the file or begins with zeros.
+     * Returns the next entry, or {@code null} at the end of the file or the start of its zero padding.
      *
-     * @throws ToolException when the bytes that follow are no entry: from there on nothing tells where the next one begins
+     * @throws ToolException if the entry's framing is corrupt, so that the next entry cannot be located
      */
     @Nullable
     Entry next() throws IOException {

@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions as Apache's log toolkit prints them, which scripts read: one line each, with data and whole access lists. */
+/**
+ * Formats transactions like Apache ZooKeeper's TxnLogToolkit, whose output scripts parse: one line each, with data and
+ * full ACLs.
+ */
 final class ApacheTxnText {
     private final DateFormat time = DateFormat.getDateTimeInstance(DateFormat.SHORT, DateFormat.LONG);
 
-    /** The line of an entry; one that holds no transaction shows its size. */
+    /** Formats an entry. For one that cannot be decoded, shows its size. */
     String line(ApacheLog.Entry entry) {
         LoggedTxn logged = entry.txn();
         return logged == null ? "no transaction in " + entry.record().length + " bytes" : line(logged);

@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the commands say of backups. */
+/** Output and help text shared by the backup commands. */
 final class BackupText {
-    /** How servers are named. */
+    /** The help text of the connect string parameter. */
     static final String SERVERS = "Running servers: HOST:PORT[,HOST:PORT...][/CHROOT]";
 
     private BackupText() {}
 
-    /** One line without its end: what a backup holds. */
+    /** Summarizes a backup in one line, without a line terminator. */
     static String of(BackupSummary summary) {
         Instant time = Instant.ofEpochMilli(summary.timeMillis()).truncatedTo(ChronoUnit.SECONDS);
         return summary.top() + " of " + PrintableText.of(summary.source()) + " as of " + Zxid.text(summary.zxid())
@@ -26,9 +26,9 @@ final class BackupText {
     }
 
     /**
-     * Checks a backup.
+     * Verifies a backup.
      *
-     * @return the exit code, or {@code null} when the place is no such file
+     * @return the exit code, or {@code null} if the argument is not a backup file
      */
     static @Nullable Integer verify(String place, PrintWriter out) {
         Path file = Path.of(place);

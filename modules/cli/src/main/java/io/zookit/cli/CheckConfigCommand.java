@@ -143,7 +143,7 @@ final class CheckConfigCommand implements Callable<Integer> {
         }
     }
 
-    /** Which other storages of the same server hold newer data, and what to do; as a server says it. */
+    /** Returns the errors that startup would report for other storage plugins of this server that hold newer data. */
     static List<String> newerData(Place place, Storage chosen, Main tools) {
         try {
             return comparison(place, tools).newerThan(chosen);

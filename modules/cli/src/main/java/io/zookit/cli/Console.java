@@ -4,11 +4,11 @@ import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
-/** What commands share in how they talk. */
+/** Helpers shared by the commands. */
 final class Console {
     private Console() {}
 
-    /** What picocli has filled in before it calls a command. */
+    /** Returns a field that picocli injects before it calls a command. */
     static <T> T require(@Nullable T filledIn) {
         if (filledIn == null) {
             throw new IllegalStateException("picocli fills in the fields before it calls");

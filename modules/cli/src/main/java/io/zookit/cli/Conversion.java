@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One conversion: what is written is read again and compared, and whatever fails, the target is left as it was. Of the two trees that this takes one
- * is in memory at a time, so that a server's heap is enough for its data.
+ * Converts data to another storage plugin. The copy is read back and compared, and any failure restores the target.
+ * Only one of the two trees is in memory at a time, so the server's heap size is sufficient.
  */
 final class Conversion {
-    /** The small values that belong to the data, by the names under which servers keep them. */
+    /** The keys of the metadata values that are copied with the data. */
     private static final List<String> VALUES =
             List.of("acceptedEpoch", "currentEpoch", MembersCommand.STORED_AS, "sessionSecret", "unsynced");
 
@@ -29,7 +29,7 @@ final class Conversion {
     private final Place target;
     private final boolean setAside;
     private final PrintWriter out;
-    /** What gives the target its earlier state back, the last step first. */
+    /** The actions that restore the target, most recent first. */
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
     Conversion(Main tools, Place origin, Place target, boolean setAside, PrintWriter out) {
@@ -40,7 +40,7 @@ final class Conversion {
         this.out = out;
     }
 
-    /** What tells whether two states are the same. */
+    /** A fingerprint for comparing two states. */
     private record Sum(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
         static Sum of(StoredState state) {
             return new Sum(
@@ -53,17 +53,17 @@ final class Conversion {
     }
 
     /**
-     * What was written.
+     * The result of writing the copy.
      *
-     * @param keptIn where older data of the target is now
+     * @param keptIn the directories to which the target's previous data was moved
      */
     private record Written(Sum sum, Place.Opened copy, List<Path> keptIn) {}
 
     /**
-     * Converts.
+     * Runs the conversion.
      *
-     * @param source open
-     * @throws RuntimeException when that failed; then the target is as it was
+     * @param source an open storage
+     * @throws RuntimeException if it fails; the target is then restored
      */
     void run(Storage source) {
         Written written;
@@ -100,7 +100,7 @@ final class Conversion {
         }
     }
 
-    /** Only this method knows the tree of the source: it can be forgotten before that of the copy is read. */
+    /** Only this method references the source tree, so it can be garbage-collected before the copy is read. */
     private Written write(Storage source) {
         StoredState state = StoredState.of(source);
         state.remarks().forEach(remark -> out.println("note: " + remark));
@@ -120,7 +120,7 @@ final class Conversion {
     }
 
     private void write(StoredState state, Storage source, Storage copy) {
-        // Apache's server with digest.enabled=false reads no snapshot that has one.
+        // With digest.enabled=false, Apache ZooKeeper cannot read a snapshot that has a digest.
         boolean withDigest = !target.storage().equals(StoredFile.APACHE_STORAGE);
         Progress progress = new Progress(out, "znodes written");
         try (SnapshotWriter writer = copy.snapshots().write(state.zxid())) {
@@ -147,9 +147,9 @@ final class Conversion {
     }
 
     /**
-     * Says what to do when a server could not open what was written.
+     * Prints a {@code chown} command if file ownership could prevent a server from opening the copy.
      *
-     * @param given whether it belongs to the owner of its directory
+     * @param given whether all new files now belong to the owner of their directory
      */
     private void noteOwner(boolean given) {
         for (Path directory : target.directories()) {

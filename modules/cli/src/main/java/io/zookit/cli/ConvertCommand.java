@@ -11,8 +11,8 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /**
- * Copies data from one storage to another: the state as one snapshot, and the small values. What was written is read again and
- * compared before the tool says that it is done; on any failure the target is left as it was.
+ * Copies data from one storage plugin to another: the state as one snapshot, plus the metadata values. The copy is read
+ * back and compared before success is reported, and any failure leaves the target unchanged.
  */
 @Command(
         name = "convert",

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** A command on the data of one place, which is open while it works. */
+/** Base class of the commands that work on one data location. Opens its storage for the duration of the command. */
 abstract class DataCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable Main main;
@@ -21,16 +21,16 @@ abstract class DataCommand implements Callable<Integer> {
     private String place = "";
 
     /**
-     * Does the work.
+     * Runs the command on the open storage.
      *
      * @return the exit code
      */
     abstract int run(Storage storage, PrintWriter out);
 
     /**
-     * Does the work without opening the data, which a server may have open.
+     * Runs the command without opening the storage, which a running server may have locked.
      *
-     * @return the exit code, or {@code null} when the data has to be opened for it
+     * @return the exit code, or {@code null} if the storage has to be opened
      */
     @Nullable
     Integer runBeside(Place data, Main tools, PrintWriter out) {
@@ -38,9 +38,9 @@ abstract class DataCommand implements Callable<Integer> {
     }
 
     /**
-     * Does the work when the place is no place of data, but a file of another kind.
+     * Runs the command if the argument is a file, such as a backup, instead of a data location.
      *
-     * @return the exit code, or {@code null} when it is one
+     * @return the exit code, or {@code null} if the argument is not such a file
      */
     @Nullable
     Integer runOnFile(PrintWriter out) {
@@ -48,13 +48,13 @@ abstract class DataCommand implements Callable<Integer> {
     }
 
     /**
-     * Looks at the options before anything is touched.
+     * Validates the options before any data is accessed.
      *
-     * @throws ToolException when one of them is wrong
+     * @throws ToolException if one is invalid
      */
     void checkOptions() {}
 
-    /** The place as it was written. */
+    /** Returns the data location as given on the command line. */
     final String place() {
         return place;
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Takes the steps of a server's start one by one and says at which it would fail, why, and what to do. */
+/** Runs the steps of startup one by one, and reports which would fail, why, and how to fix it. */
 @Command(
         name = "doctor",
         description = "Say why a server with this zoo.cfg does not start, and what to do.",
@@ -106,7 +106,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** A new server starts empty; but not beside data of another storage. */
+    /** Reports data of other storage plugins. A new server may start empty, but not next to such data. */
     private void explainEmptiness(Place place, Main tools) {
         Config config = place.config();
         String storage = Plugins.loadStorage(config, tools.pluginSource(), Surroundings.ofMachine("tool"))

@@ -173,7 +173,7 @@ final class DumpCommand extends DataCommand {
         }
     }
 
-    /** Reads a number in hexadecimal, as zxids and sessions are written, with or without {@code 0x}. */
+    /** Parses a hexadecimal zxid or session id, with or without {@code 0x}. */
     static final class ZxidText implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {

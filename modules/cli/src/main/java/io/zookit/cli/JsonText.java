@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON: objects become maps in their order, arrays lists, numbers {@link Double}. */
+/** A JSON parser. Objects become maps in document order, arrays become lists, and numbers become {@link Double}. */
 final class JsonText {
     private static final int DEPTH_MAX = 100;
     private static final int HEXADECIMAL = 16;
@@ -20,9 +20,9 @@ final class JsonText {
     }
 
     /**
-     * The value of a text.
+     * Parses a document.
      *
-     * @throws IllegalArgumentException when it is no JSON
+     * @throws IllegalArgumentException if it is not valid JSON
      */
     static @Nullable Object read(String text) {
         JsonText json = new JsonText(text);
@@ -72,7 +72,7 @@ final class JsonText {
         return elements;
     }
 
-    /** Whether an object or array ends here; if not, takes the comma between two of its parts. */
+    /** Returns whether the object or array ends here. Otherwise consumes the comma between two elements. */
     private boolean ends(char end, boolean first) {
         skipBlanks();
         if (at < text.length() && text.charAt(at) == end) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Every key of a configuration as a page of Markdown: those of the server, then the settings of the plugins that are there. */
+/** Generates the configuration reference in Markdown: the server's keys, then the settings of the installed plugins. */
 final class KeyPage {
     private static final String INTRODUCTION = """
             # Configuration
@@ -35,9 +35,9 @@ final class KeyPage {
     }
 
     /**
-     * The page.
+     * Returns the page.
      *
-     * @param plugins what is installed, in the order of the page
+     * @param plugins the installed plugins, in the order in which they are listed
      */
     static String markdown(List<DeclaredSettings> plugins) {
         KeyPage page = new KeyPage(plugins);

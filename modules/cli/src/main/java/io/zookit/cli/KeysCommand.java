@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Prints what can stand in a configuration: {@code docs/configuration.md} is what it says of the standard distribution. */
+/** Prints the configuration reference. {@code docs/configuration.md} is its output for the standard distribution. */
 @Command(
         name = "keys",
         description = "Print every key of zoo.cfg and every setting of the installed plugins, as Markdown.",

@@ -26,7 +26,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** One file of a log: printed, cut at a zxid, or written again with checksums that fit. The work of {@code zkTxnLogToolkit.sh}. */
+/**
+ * Prints one log file, truncates a copy of it at a zxid, or writes a copy with repaired checksums. Implements
+ * {@code zkTxnLogToolkit.sh}.
+ */
 @Command(
         name = "log",
         description = "Print one file of a log; or cut it, or repair its checksums, into a new file. A server may run.",
@@ -42,7 +45,7 @@ final class LogFileCommand implements Callable<Integer> {
     @Option(
             names = {"-d", "--dump"},
             description = "Print every transaction, with its data. Without another option it does that.")
-    @SuppressWarnings("unused") // It is what happens without an option, too.
+    @SuppressWarnings("unused") // Dumping is the default action.
     private boolean dump;
 
     @Option(
@@ -189,11 +192,11 @@ final class LogFileCommand implements Callable<Integer> {
     }
 
     private interface Writing {
-        /** Whether the file is to stay. */
+        /** Writes the content, and returns whether to keep the file. */
         boolean to(OutputStream copy) throws IOException;
     }
 
-    /** Writes a new file, of which nothing is left when that was in vain. */
+    /** Writes a new file, and deletes it again if writing fails or is abandoned. */
     private boolean write(Path file, Writing writing) throws IOException {
         if (Files.exists(file)) {
             throw new ToolException("Recovery file " + file + " already exists or not writable", Main.EXIT_FINDINGS);
@@ -217,7 +220,7 @@ final class LogFileCommand implements Callable<Integer> {
             }
         }
         if (stays) {
-            // It is to take the place of the old one, which a server has to open.
+            // The copy is meant to replace the original, so the server's user must be able to open it.
             Owner.of(path).ifPresent(owner -> owner.take(file));
         }
         return stays;

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command line of the tools. What {@code bin/zkTool.sh} starts. */
+/** The entry point of {@code bin/zkTool.sh}. */
 @Command(
         name = "zkTool.sh",
         description =
@@ -48,19 +48,19 @@ import picocli.CommandLine.Option;
         },
         footer = "zkTool.sh takeover --help is about the members of a running Apache ensemble, exchanged one by one.")
 public final class Main {
-    /** Done, and nothing was found wrong. */
+    /** The command completed and found no problem. */
     static final int EXIT_NORMAL = 0;
-    /** Done, and something was found wrong; or failed for an unforeseen reason. */
+    /** The command found a problem, or failed unexpectedly. */
     static final int EXIT_FINDINGS = 1;
-    /** The command line, the configuration or a plugin is wrong. */
+    /** The arguments, the configuration or a plugin are invalid. */
     static final int EXIT_INVALID = 2;
-    /** The data cannot be used. */
+    /** The data cannot be accessed or is unusable. */
     static final int EXIT_NO_DATA_ACCESS = 3;
 
-    /** How a command says where data is. */
+    /** The help text of a data location parameter. */
     static final String PLACE = "a zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
 
-    /** Where the scripts say that the plugins are. */
+    /** The system property in which the scripts pass the plugin directory. */
     private static final String PLUGINS_PROPERTY = "zookit.plugins";
 
     @Option(names = "--plugins", paramLabel = "DIR", description = "Where the plugins are, one directory for each.")
@@ -74,16 +74,16 @@ public final class Main {
     }
 
     /**
-     * With other plugins.
+     * Creates the tools with another default plugin source.
      *
-     * @param own what counts where no directory of plugins is named
+     * @param own the source to use if no plugin directory is specified
      */
     Main(Map<String, String> properties, PluginSource own) {
         this.properties = properties;
         this.own = own;
     }
 
-    /** Runs a tool and ends the process with its exit code. */
+    /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
         Map<String, String> properties = new HashMap<>(Config.processProperties());
         String credentials = System.getenv(ServerOptions.ENVIRONMENT);
@@ -93,16 +93,16 @@ public final class Main {
         System.exit(commandLine(properties).execute(args));
     }
 
-    /** The command line, for a process or a test. */
+    /** Creates the command line parser for the given system properties. */
     static CommandLine commandLine(Map<String, String> properties) {
         return new Main(properties).commandLine();
     }
 
-    /** The command line of these tools. */
+    /** Creates the command line parser, with exceptions mapped to exit codes. */
     CommandLine commandLine() {
         CommandLine line = new CommandLine(this);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            // Of a file that cannot be used the message is the name alone, and the class says why.
+            // The message of a FileSystemException may be only the file name; its class gives the reason.
             boolean unexplained = failure.getMessage() == null || failure instanceof FileSystemException;
             command.getErr().println(unexplained ? failure.toString() : failure.getMessage());
             command.getErr().flush();
@@ -125,17 +125,17 @@ public final class Main {
                 : EXIT_FINDINGS;
     }
 
-    /** What a user types to answer a tool's questions. */
+    /** Returns a reader for the user's input at prompts. */
     static BufferedReader answers() {
         return new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     }
 
-    /** The properties of the process. */
+    /** Returns the system properties. */
     Map<String, String> properties() {
         return properties;
     }
 
-    /** Where plugins come from, found as the server finds them. */
+    /** Returns the plugin source, determined the same way as in the server. */
     PluginSource pluginSource() {
         String given = properties.get(PLUGINS_PROPERTY);
         if (plugins != null) {

@@ -16,8 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Shows the members that stored data goes by, and gives it those of the configuration. An ensemble that was reconfigured keeps its members
- * with its data, where they count more than configuration files: copies on other hosts would look for the old ones.
+ * Shows the ensemble membership stored with the data, and can replace it with that of the configuration. A reconfigured
+ * ensemble stores its membership, which takes precedence over configuration files, so copies of the data on other hosts
+ * would try to contact the old members.
  */
 @Command(
         name = "members",
@@ -25,7 +26,7 @@ import picocli.CommandLine.Option;
                 "Compare the members of an ensemble that are stored with its data with those of a zoo.cfg, or replace them.",
         mixinStandardHelpOptions = true)
 final class MembersCommand extends DataCommand {
-    /** The name of the value that holds the members beside the data, in the storage of a server. */
+    /** The key under which a storage plugin holds the membership. */
     static final String STORED_AS = "membership";
 
     @Option(
@@ -34,7 +35,7 @@ final class MembersCommand extends DataCommand {
                     "Give the data the members of the configuration. Do it on each host before any of them starts.")
     private boolean replace;
 
-    /** The lines of the configuration that say who the members are. */
+    /** The membership lines of the configuration. */
     private String configured = "";
 
     @Override
@@ -74,15 +75,15 @@ final class MembersCommand extends DataCommand {
     }
 
     /**
-     * The configured members in a version that is the beginning of the epoch after all that this data knows: later than every change of
-     * members in it, and earlier than every change that the new ensemble will make.
+     * Returns the configured membership, versioned with the start of the epoch after the data's latest. That version is
+     * higher than every reconfiguration in the data, and lower than every future one of the new ensemble.
      */
     private String withVersion(Storage storage) {
         long version = Zxid.of(StoredExtent.of(storage).epoch() + 1, 0);
         return configured + "version=" + Long.toHexString(version);
     }
 
-    /** Where servers reach each member, by its number. */
+    /** Returns the peer addresses of each member, by server id. */
     private static Map<Long, List<Ensemble.Address>> addresses(String members) {
         String lines =
                 members.lines().filter(line -> !line.startsWith("version=")).collect(Collectors.joining("\n"));

@@ -17,13 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Remembers what is in some directories, so that what comes later can be removed again, or be given to the right user. */
+/**
+ * Tracks the files created in a set of directories after a point in time, so that they can be deleted again or assigned
+ * to the correct owner.
+ */
 final class Newcomers {
-    /** Folders of storages, and the files in them. */
+    /** Covers the storage directories and the files in them. */
     private static final int DEPTH = 2;
 
     private final List<Root> roots;
-    /** Who had what; nothing where files have no owner. */
+    /** The paths that existed at the start, with their owners; empty if the file system has no owners. */
     private final Map<Path, Optional<Owner>> before;
 
     private Newcomers(List<Root> roots, Map<Path, Optional<Owner>> before) {
@@ -32,10 +35,10 @@ final class Newcomers {
     }
 
     /**
-     * Where to look.
+     * A directory to scan.
      *
-     * @param path a data directory when it exists, else the highest one on the way to it that does not
-     * @param depth that of the files of a storage below it
+     * @param path the data directory if it exists, otherwise its topmost missing ancestor or itself
+     * @param depth the depth of storage files below that path
      */
     private record Root(Path path, int depth) {
         static Root of(Path directory) {
@@ -53,7 +56,7 @@ final class Newcomers {
         }
     }
 
-    /** From now on, everything new in these directories, or in those above that do not exist yet, is a newcomer. */
+    /** Starts to track new files in these directories, and any of their ancestors that do not exist yet. */
     static Newcomers since(List<Path> directories) {
         List<Root> roots = directories.stream().map(Root::of).toList();
         Map<Path, Optional<Owner>> before = new HashMap<>();
@@ -62,20 +65,20 @@ final class Newcomers {
     }
 
     /**
-     * Gives them to the owner of the directory they are in, and what has taken the place of an older file to the owner of that.
+     * Assigns each new file to the owner of its directory, and each replaced file to its previous owner.
      *
-     * @return what stays another user's, as only root may give files away
+     * @return the paths whose owner could not be changed, because only root may do that
      */
     List<Path> giveToOwners() {
         Set<Path> elsewhere = new HashSet<>();
         List<Path> left = new ArrayList<>();
         for (Root root : roots) {
-            // What is in a directory comes after it.
+            // A directory is listed before its contents.
             for (Path path : root.all()) {
                 Path directory = path.resolveSibling("");
                 Optional<Owner> owner = before.get(path);
                 if (elsewhere.contains(directory) || (owner == null && Files.isSymbolicLink(path))) {
-                    // Where a link leads that was not there before is no business of a tool that root runs.
+                    // The tool may run as root, so it must not follow a symbolic link that appeared while it ran.
                     elsewhere.add(path);
                 } else if (!(owner == null ? Owner.ofDirectory(directory) : owner)
                         .map(each -> each.take(path))
@@ -87,14 +90,14 @@ final class Newcomers {
         return left;
     }
 
-    /** Removes them. Only for the holder of the storage's lock: nothing else writes there then. */
+    /** Deletes the new files. The caller must hold the storage's lock, so that no other process writes there. */
     void remove() {
         remove(now());
     }
 
     /**
-     * Removes what a failed attempt to open a storage has left: new folders, when nothing but empty files is in them. A server that has the
-     * storage open goes on making files, and none of them is touched.
+     * Cleans up after a failed attempt to open a storage: deletes new directories that contain only empty files. Files
+     * created by a running server that holds the lock are left alone.
      */
     void removeEmpty() {
         for (Path folder : now()) {
@@ -111,7 +114,7 @@ final class Newcomers {
         }
     }
 
-    /** The newcomers there are, what is in a directory before it. */
+    /** Returns the new paths, with each directory after its contents. */
     private List<Path> now() {
         List<Path> now = new ArrayList<>();
         for (Root root : roots) {
@@ -154,7 +157,9 @@ final class Newcomers {
                     return FileVisitResult.CONTINUE;
                 }
 
-                /** What cannot be read, such as the {@code lost+found} of a volume, is not where a storage begins anything. */
+                /**
+                 * Tolerates unreadable paths, such as a volume's {@code lost+found}; a storage creates nothing there.
+                 */
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException notOurs) {
                     found.add(file);

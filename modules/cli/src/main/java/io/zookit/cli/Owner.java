@@ -11,16 +11,16 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
 
 /**
- * The user and group that a file belongs to. Tools are often run by root, and a server that runs as another user cannot open what root has
- * written: a tool gives it to the user it is for.
+ * The user and group of a file. Tools often run as root, and a server running as another user cannot open root's files,
+ * so the tools change the owner of what they write.
  */
 record Owner(UserPrincipal user, GroupPrincipal group) {
-    /** That of a file, or of a link itself; empty where files have none, and where there is no such file. */
+    /** Returns the owner of a file without following links; empty if the file does not exist or has no POSIX owner. */
     static Optional<Owner> of(Path file) {
         return read(file, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** The same of a directory, also when a link leads to it. */
+    /** Returns the owner of a directory, following links. */
     static Optional<Owner> ofDirectory(Path directory) {
         return read(directory);
     }
@@ -35,9 +35,9 @@ record Owner(UserPrincipal user, GroupPrincipal group) {
     }
 
     /**
-     * Gives a file to this owner, a link and not what it leads to.
+     * Changes a file's owner to this one, without following links.
      *
-     * @return whether it belongs to this owner now: only root may give files away
+     * @return whether the file now has this owner; only root may change it
      */
     boolean take(Path file) {
         if (Optional.of(this).equals(of(file))) {
@@ -58,7 +58,7 @@ record Owner(UserPrincipal user, GroupPrincipal group) {
         return user.getName().equals("root");
     }
 
-    /** As {@code chown} takes it. */
+    /** Returns {@code user:group}, as for {@code chown}. */
     @Override
     public String toString() {
         return user.getName() + ":" + group.getName();

@@ -17,17 +17,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Data on this machine: which storage keeps it, and where.
+ * A data location on this machine: a storage plugin and its directories.
  *
- * @param text as it was written
- * @param config the configuration of a server with that data
+ * @param text the location as given on the command line
+ * @param config the configuration of a server that uses this data
  */
 record Place(String text, Config config) {
     private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9-]*):([^,]+)(?:,(.+))?");
 
     /**
-     * @param text the path of a configuration file, or a storage's id, a colon, a data directory and, after a comma, one for logs;
-     *     without id and colon the storage is the one with the newest data there
+     * @param text the path of a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the default storage is
+     *     the one with the newest data there
      */
     static Place parse(String text, Main main) {
         Matcher form = FORM.matcher(ofDirectories(text));
@@ -42,7 +42,7 @@ record Place(String text, Config config) {
         return new Place(text, builder.build());
     }
 
-    /** The text with the storage in front, when it names directories only. */
+    /** Prepends the storage id if the text consists only of directories. */
     private static String ofDirectories(String text) {
         List<StoredData> found = new ArrayList<>();
         for (String each : text.split(",", 2)) {
@@ -69,9 +69,9 @@ record Place(String text, Config config) {
     }
 
     /**
-     * Opens data that is there. Like the start of a server it takes the lock and cuts off the end of an unfinished write.
+     * Opens existing data. Like server startup, this takes the lock and truncates an incomplete last write.
      *
-     * @throws ToolException when there is none; then nothing was changed
+     * @throws ToolException if there is no data; nothing is changed in that case
      */
     Opened open(Main main) {
         for (Path directory : directories()) {
@@ -91,9 +91,9 @@ record Place(String text, Config config) {
     }
 
     /**
-     * Opens a place where no data is yet.
+     * Opens a location that has no data yet.
      *
-     * @throws ToolException when there is some; then nothing was changed
+     * @throws ToolException if it has data; nothing is changed in that case
      */
     Opened openEmpty(Main main) {
         Opened opened = openAny(main);
@@ -106,7 +106,7 @@ record Place(String text, Config config) {
         return opened;
     }
 
-    /** Whether data of this storage is there, which is not in use. */
+    /** Returns whether this storage has data here. The data must not be in use. */
     boolean holdsData(Main main) {
         Opened opened = openAny(main);
         if (opened.isEmpty()) {
@@ -117,12 +117,12 @@ record Place(String text, Config config) {
         return true;
     }
 
-    /** The id of the storage. */
+    /** Returns the id of the storage plugin. */
     String storage() {
         return StorageComparison.storage(config);
     }
 
-    /** Whether both are data of one server, kept by different storages. */
+    /** Returns whether both locations have the same data directory, and so belong to the same server. */
     boolean isBeside(Place other) {
         try {
             return Files.isSameFile(config.dataDir(), other.config.dataDir());
@@ -131,12 +131,12 @@ record Place(String text, Config config) {
         }
     }
 
-    /** The storage, which is not open. */
+    /** Loads the storage plugin without opening it. */
     Storage load(Main main) {
         return Plugins.loadStorage(config, main.pluginSource(), Surroundings.ofMachine("tool"));
     }
 
-    /** The files of log and snapshots, as far as their folders have the storage's name. */
+    /** Returns the log and snapshot files in the directories named after this storage. */
     List<Path> files() {
         List<Path> files = new ArrayList<>();
         try {
@@ -154,7 +154,9 @@ record Place(String text, Config config) {
         return files;
     }
 
-    /** Whether a folder with the storage's name is there. A server that knows no transaction yet has nothing else. */
+    /**
+     * Returns whether a directory named after this storage exists. A server without any transaction has nothing else.
+     */
     boolean hasFolder() {
         for (Path directory : directories()) {
             try (Stream<Path> folders = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
@@ -184,13 +186,16 @@ record Place(String text, Config config) {
         }
     }
 
-    /** An open storage, which can be left as if it had never been opened. What is written while it is open gets the owner of its directory. */
+    /**
+     * An open storage whose new files can be removed again. On a normal close, they are assigned to the owner of their
+     * directory.
+     */
     record Opened(Storage storage, Newcomers newcomers) implements AutoCloseable {
         boolean isEmpty() {
             return storage.log().lastZxid() == 0 && storage.snapshots().zxids().isEmpty();
         }
 
-        /** Closes it and removes everything that has come since it was opened. */
+        /** Closes the storage and deletes all files created since it was opened. */
         void undo() {
             try {
                 storage.close();

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** The tools of an author of plugins. */
+/** The parent of the commands for plugin authors. */
 @Command(
         name = "plugin",
         description = "Begin a plugin of your own, install one, and list those that are installed.",
@@ -39,7 +39,7 @@ final class PluginCommand implements Runnable {
                 Console.require(spec).commandLine(), "Name what to do: new, install or list. help says more.");
     }
 
-    /** Where plugins are installed. */
+    /** Returns the directory in which plugins are installed. */
     Path root() {
         if (Console.require(main).pluginSource() instanceof PluginSource.Directories directories) {
             return directories.root();
@@ -49,7 +49,7 @@ final class PluginCommand implements Runnable {
                 "Name the directory of plugins: zkTool.sh --plugins DIR plugin ...");
     }
 
-    /** The plugins in the directories below a root. Runs code of each of them. */
+    /** Lists the plugins in the subdirectories of a directory. This runs code of each plugin. */
     static List<InstalledPlugin> below(Path root) {
         return Plugins.list(Config.builder().build(), PluginSource.directories(root));
     }

@@ -20,8 +20,8 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /**
- * Puts a built plugin into the distribution, in place of an older build. The old directory is renamed and then deleted, so a running
- * server keeps the files it has open.
+ * Installs a built plugin into the distribution, replacing an older build. The old directory is renamed and then
+ * deleted, so a running server keeps the files it has open.
  */
 @Command(
         name = "install",
@@ -96,7 +96,7 @@ final class PluginInstallCommand implements Callable<Integer> {
         if (Files.exists(target) && older.add(target)) {
             out.println("replaced " + target + ", which could not be used");
         }
-        // Names with a dot in front are no plugins to a server that starts in between.
+        // A server that starts during the installation ignores directories whose names start with a dot.
         Path arriving = root.resolve("." + name + ".new");
         delete(arriving);
         copy(source, arriving);

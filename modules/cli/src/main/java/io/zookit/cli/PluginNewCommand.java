@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a Maven project with a plugin that works, under the name of its author's choice. */
+/** Generates a Maven project with a working plugin under a given name. */
 @Command(
         name = "new",
         description = "Write a Maven project with a plugin that works, to be changed: mvn verify builds and tests it.",

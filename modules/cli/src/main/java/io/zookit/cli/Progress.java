@@ -2,7 +2,7 @@ package io.zookit.cli;
 
 import java.io.PrintWriter;
 
-/** One line that counts, for a user who waits. */
+/** A progress counter that updates a single line. */
 final class Progress {
     private static final int STEP = 50_000;
 
@@ -23,7 +23,7 @@ final class Progress {
         }
     }
 
-    /** The last word, on a line of its own. */
+    /** Prints the final count and ends the line. */
     void end() {
         out.println((count >= STEP ? "\r" : "") + count + " " + what);
         out.flush();

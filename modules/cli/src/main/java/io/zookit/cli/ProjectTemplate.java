@@ -10,9 +10,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The files of a plugin that works, as those of a plugin with another name. Where the old name is a word of the domain it stays. */
+/**
+ * Turns the files of a template plugin into those of a new plugin by renaming it. The template's name is kept where it
+ * is used as an ordinary word.
+ */
 final class ProjectTemplate {
-    /** For each kind the name that its template has. */
+    /** The name of the template for each plugin kind. */
     private static final Map<String, String> WORDS = Map.of(
             "auth",
             "token",
@@ -44,7 +47,7 @@ final class ProjectTemplate {
             type.append(part.substring(0, 1).toUpperCase(Locale.ROOT)).append(part.substring(1));
         }
         String oldType = word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
-        // One template is a plugin of ours, and three have the pom.xml of another.
+        // One template is a Zookit plugin, and three share the pom.xml of another template.
         rename("\\bio\\.zookit\\." + kind + "\\." + word + "\\b", "com.example.zookit." + word);
         rename("\\bio/zookit/" + kind + "/" + word + "\\b", "com/example/zookit/" + word);
         rename("\\bstorage-journal\\b", kind + "-" + word);
@@ -60,7 +63,7 @@ final class ProjectTemplate {
         rename("(?<=plugin\\." + kind + "=[a-z,]{0,60})" + word + "\\b", id);
         rename("(?<=Example plugin: |Template plugin: )" + word, id);
         rename("(Example|Template) plugin: ", "");
-        // Other names make lines longer, which the check of the format would refuse in a project without any change.
+        // New names can make lines too long, so the format check would fail in a freshly generated project.
         rename("(?s) *<!-- Keeps the code in one format.*?</plugin>\\n", "");
     }
 
@@ -68,19 +71,19 @@ final class ProjectTemplate {
         renames.put(Pattern.compile(pattern), Matcher.quoteReplacement(name));
     }
 
-    /** The kinds of plugin that there are templates for, as a text for people. */
+    /** Returns the plugin kinds that have a template, as a human-readable list. */
     static String kinds() {
         List<String> kinds = WORDS.keySet().stream().sorted().toList();
         return String.join(", ", kinds.subList(0, kinds.size() - 1)) + " or " + kinds.get(kinds.size() - 1);
     }
 
     /**
-     * Prepares the names.
+     * Validates the names and prepares the renaming.
      *
      * @param kind one of {@link #kinds}
-     * @param id of the new plugin
-     * @param group of the new project, in Maven and of its packages
-     * @throws IllegalArgumentException when a name cannot be used; the message says what is expected
+     * @param id the id of the new plugin
+     * @param group the Maven group id, also used as the package prefix
+     * @throws IllegalArgumentException if a name is invalid; the message describes the expected form
      */
     static ProjectTemplate of(String kind, String id, String group) {
         String word = WORDS.get(kind);
@@ -98,7 +101,7 @@ final class ProjectTemplate {
         return new ProjectTemplate(kind, word, id, group);
     }
 
-    /** The files of the new project, by their place in it. */
+    /** Returns the files of the new project, by relative path. */
     Map<String, byte[]> files(Map<String, byte[]> template) {
         Map<String, byte[]> files = new TreeMap<>();
         template.forEach((name, content) -> files.put(

@@ -15,8 +15,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Deletes old snapshots, and the log before the oldest that stays. Only snapshots that were read and found sound count. A server may run
- * meanwhile, as beside Apache's tool of this purpose, whose lines it prints.
+ * Deletes old snapshots and the log before the oldest retained one. Only snapshots that were read and found valid count
+ * toward the number to retain. Like Apache ZooKeeper's PurgeTxnLog, whose output it matches, it can run while the
+ * server is running.
  */
 @Command(
         name = "purge",
@@ -64,7 +65,7 @@ final class PurgeCommand extends DataCommand {
         return Main.EXIT_NORMAL;
     }
 
-    /** By the names of files, newest first. */
+    /** Returns the zxids in the file names, newest first. */
     private static List<Long> zxids(List<Path> files, String prefix) {
         return files.stream()
                 .filter(file -> file.getFileName().toString().startsWith(prefix))
@@ -78,7 +79,7 @@ final class PurgeCommand extends DataCommand {
     int run(Storage storage, PrintWriter out) {
         int before = storage.snapshots().zxids().size();
         long oldest = storage.snapshots().retain(count);
-        // Some are deleted only where enough sound ones stay. With fewer of them the next start may need the whole log.
+        // Snapshots are deleted only if enough valid ones remain. Otherwise startup may need the whole log.
         if (storage.snapshots().zxids().size() < before) {
             storage.log().purgeBefore(oldest + 1);
         }

@@ -8,9 +8,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** How commands that speak to a running server say who they are. */
+/** The authentication options of commands that connect to a running server. */
 final class ServerOptions {
-    /** Where credentials can stand instead of in the list of processes. */
+    /** The environment variable for credentials, which keeps them out of the process list. */
     static final String ENVIRONMENT = "ZK_AUTH";
 
     @Option(
@@ -21,7 +21,7 @@ final class ServerOptions {
                             + ENVIRONMENT + " of the environment counts, which other users of the machine do not see.")
     private List<String> credentials = new ArrayList<>();
 
-    /** The connection to servers that were named on the command line. */
+    /** Returns the connection settings for a connect string. */
     Connection connection(String servers, Map<String, String> properties, CommandLine line) {
         List<String> given = credentials;
         if (given.isEmpty() && properties.containsKey(ENVIRONMENT)) {

@@ -11,21 +11,22 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Folders of stored data that got another name, so that new data can have theirs. Nothing is deleted. */
+/** Renames storage directories to make way for new data, and can undo that. Nothing is deleted. */
 final class SetAside {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-    /** A folder and its new name. */
+    /** One renamed directory. */
     private record Move(Path from, Path to) {}
 
     private final List<Move> moves = new ArrayList<>();
 
     /**
-     * Renames all folders of a storage below its data directories.
+     * Renames all directories of a storage below its data directories.
      *
-     * @param nowMillis since 1970, for the new names
-     * @throws ToolException when no folder with the storage's name is there, or one cannot be renamed; then all have their names
+     * @param nowMillis the time since the epoch, used in the new names
+     * @throws ToolException if no directory is named after the storage or one cannot be renamed; all then keep their
+     *     original names
      */
     static SetAside of(Place place, long nowMillis) {
         SetAside aside = new SetAside();
@@ -58,12 +59,12 @@ final class SetAside {
         moves.add(new Move(folder, to));
     }
 
-    /** Where the old data is now. */
+    /** Returns the new paths of the directories. */
     List<Path> folders() {
         return moves.stream().map(Move::to).toList();
     }
 
-    /** Gives the folders their names back. */
+    /** Restores the original names. */
     void restore() {
         try {
             for (Move move : moves) {

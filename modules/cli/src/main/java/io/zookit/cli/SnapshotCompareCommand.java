@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Where two snapshot files differ in size, level by level. The work of {@code zkSnapshotComparer.sh}. */
+/** Compares the subtree sizes of two snapshot files, level by level. Implements {@code zkSnapshotComparer.sh}. */
 @Command(
         name = "compare",
         description = "Say where two snapshot files differ in znodes and bytes, level by level. A server may run.",

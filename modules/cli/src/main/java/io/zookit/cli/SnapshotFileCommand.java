@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** One snapshot file as text, or as JSON for programs that show disk usage. The work of {@code zkSnapShotToolkit.sh}. */
+/** Prints one snapshot file as text, or as JSON for disk usage viewers. Implements {@code zkSnapShotToolkit.sh}. */
 @Command(
         name = "snapshot",
         description = "Print the znodes and sessions of one snapshot file. A server may run.",
@@ -61,9 +61,9 @@ final class SnapshotFileCommand implements Callable<Integer> {
     }
 
     /**
-     * The state in a snapshot file.
+     * Loads the state from a snapshot file.
      *
-     * @param exitCodeWhenMissing what Apache's tool of this purpose ends with when there is no such file
+     * @param exitCodeWhenMissing the exit code of the corresponding Apache ZooKeeper tool for a missing file
      */
     static StoredState read(String file, Main tools, int exitCodeWhenMissing) throws IOException {
         Path path = Path.of(file);
@@ -130,14 +130,14 @@ final class SnapshotFileCommand implements Callable<Integer> {
         return String.format("%#016x", number);
     }
 
-    /** The export format of ncdu: a directory is an array of itself and what is in it. */
+    /** Prints ncdu's export format, in which a directory is an array of its own entry followed by its contents. */
     private static void printJson(StoredState state, PrintWriter out) {
         out.print("[1,0,{\"progname\":\"zkSnapShotToolkit.sh\",\"progver\":\"1\",\"timestamp\":"
                 + System.currentTimeMillis() + "}");
         int[] open = {0};
         int[] inode = {FIRST_INODE};
         new TreeSums(state.tree()).forEach((path, sum) -> {
-            // As many arrays are open as the parent is deep, and one for the parent itself.
+            // Keep one array open for each ancestor of this znode.
             out.print("]".repeat(open[0] - sum.depth()));
             open[0] = sum.depth();
             out.print(',');

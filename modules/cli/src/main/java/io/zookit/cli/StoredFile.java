@@ -17,16 +17,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One file of a log or a snapshot, wherever it lies. Its storage reads a copy, or a link, in a place of its own, so a server may run and
- * the file stays as it is.
+ * A single log or snapshot file at any location. Its storage plugin reads a copy or a link in a temporary directory, so
+ * the file is not modified and a server may be running.
  *
  * @param path the file
- * @param storage the id of the storage that reads it
- * @param folder what that storage calls its folder
+ * @param storage the id of the storage plugin that reads it
+ * @param folder the name of that plugin's directory
  */
 record StoredFile(Path path, String storage, String folder) {
     private static final Pattern ZXID = Pattern.compile("(?:log|snapshot)\\.([0-9a-fA-F]{1,16})(?![0-9a-fA-F])");
-    /** The id of the storage that Apache's server reads, too. */
+    /** The id of the storage plugin that uses Apache ZooKeeper's file format. */
     static final String APACHE_STORAGE = "files";
 
     private static final String APACHE_FOLDER = "version-2";
@@ -36,7 +36,7 @@ record StoredFile(Path path, String storage, String folder) {
     private static final String SNAPPY = "82534e41";
     private static final int MAGIC_BYTES = 4;
 
-    /** Finds out by its first bytes, and else by its folder, which storage has written a file. */
+    /** Detects the storage plugin that wrote a file, from its magic number or else from its directory name. */
     static StoredFile of(Path path) throws IOException {
         String magic = magic(path);
         if (magic.equals(APACHE_LOG)
@@ -63,12 +63,15 @@ record StoredFile(Path path, String storage, String folder) {
         }
     }
 
-    /** Whether it is a log in the format of Apache's, which {@link ApacheLog} reads even if it is damaged. */
+    /**
+     * Returns whether this is a log in Apache ZooKeeper's format, which {@link ApacheLog} can read even if it is
+     * corrupt.
+     */
     boolean isApacheLog() throws IOException {
         return magic(path).equals(APACHE_LOG);
     }
 
-    /** The state that a snapshot holds. */
+    /** Loads the state from this file, which must be a snapshot. */
     StoredState state(Main tools) throws IOException {
         return read("snapshot", tools, storage -> {
             List<Long> zxids = storage.snapshots().zxids();
@@ -80,9 +83,9 @@ record StoredFile(Path path, String storage, String folder) {
     }
 
     /**
-     * Has the storage read the file, as the only one it has.
+     * Opens a storage that contains only this file, and applies a function to it.
      *
-     * @param word with which the names of such files begin
+     * @param word the file name prefix, {@code log} or {@code snapshot}
      */
     <T> T read(String word, Main tools, Function<Storage, T> reading) throws IOException {
         Path alone = Files.createTempDirectory("zookit-file");
@@ -91,7 +94,7 @@ record StoredFile(Path path, String storage, String folder) {
             if (word.equals("snapshot")) {
                 Files.createSymbolicLink(copy, path.toRealPath());
             } else {
-                // A storage cuts an unfinished write off the end of its log.
+                // Copy a log, because opening the storage truncates an incomplete last write.
                 Files.copy(path, copy);
             }
             try (Place.Opened opened = Place.parse(storage + ":" + alone, tools).open(tools)) {
@@ -105,7 +108,7 @@ record StoredFile(Path path, String storage, String folder) {
         }
     }
 
-    /** The name a storage expects; people give copies other ends. */
+    /** Returns the file name that the storage expects. Users often add suffixes to copies. */
     private String name(String word) throws IOException {
         String name = String.valueOf(path.getFileName());
         if (StoredData.zxidOf(path) >= 0 && name.startsWith(word)) {

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state a server would start with: the newest sound snapshot, and the log after it. By the rules of a server's recovery, but
- * what that logs is collected here.
+ * The state that a server would recover: the newest valid snapshot plus the log after it. Follows the server's recovery
+ * rules, but collects the warnings instead of logging them.
  */
 final class StoredState {
     private static final int NODES_PER_STEP = 10_000;
@@ -47,9 +47,9 @@ final class StoredState {
     private StoredState() {}
 
     /**
-     * Reads the state.
+     * Recovers the state.
      *
-     * @throws StorageException when a server would not start with it
+     * @throws StorageException if a server would not start with this data
      */
     static StoredState of(Storage storage) {
         List<String> damages = new ArrayList<>();
@@ -78,21 +78,21 @@ final class StoredState {
     }
 
     /**
-     * A snapshot in whose place an older one is taken.
+     * A snapshot that was skipped in favor of an older one.
      *
-     * @param unreadable why it could not be read, as when the disk fails; {@code null} when its content is damaged
+     * @param unreadable the read failure, such as a disk error; {@code null} if the content is corrupt
      */
     private record PassedOver(long zxid, @Nullable StorageException unreadable) {
-        /** Whether it proves a transaction that the log may lack, by the rule of a server's recovery. */
+        /** Returns whether recovery treats this snapshot as evidence of a transaction that the log must contain. */
         boolean isProof() {
             return Zxid.counter(zxid) != 0 || unreadable != null;
         }
     }
 
     /**
-     * Reads one snapshot and nothing else.
+     * Loads one snapshot without replaying the log.
      *
-     * @throws CorruptStorageException when it is damaged
+     * @throws CorruptStorageException if it is corrupt
      */
     static StoredState ofSnapshot(SnapshotStore snapshots, long zxid) {
         StoredState state = new StoredState();
@@ -140,7 +140,7 @@ final class StoredState {
         }
     }
 
-    /** As a server's recovery does: a snapshot that was passed over still proves a transaction that the log may lack. */
+    /** Fails, as recovery does, if a skipped snapshot shows that the log lacks a transaction. */
     private static void requireNothingBetween(Storage storage, List<PassedOver> passedOver, long previous, long next) {
         for (PassedOver each : passedOver) {
             if (each.zxid > previous && each.zxid < next && each.isProof()) {
@@ -153,7 +153,7 @@ final class StoredState {
         }
     }
 
-    /** Says what is missing, or why it could not be read where that is the reason. */
+    /** Returns the read failure of a skipped snapshot if there is one, otherwise an exception for the missing data. */
     private static StorageException refusal(List<PassedOver> passedOver, String missing) {
         for (PassedOver each : passedOver) {
             if (each.unreadable != null) {
@@ -183,9 +183,9 @@ final class StoredState {
     }
 
     /**
-     * A record as a transaction.
+     * Decodes a log record.
      *
-     * @throws CorruptStorageException when it is none
+     * @throws CorruptStorageException if it is malformed
      */
     static LoggedTxn decode(Storage storage, long zxid, ByteBuffer record) {
         try {
@@ -197,9 +197,9 @@ final class StoredState {
     }
 
     /**
-     * Writes it as one snapshot.
+     * Writes the state as one snapshot.
      *
-     * @param withDigest whether the snapshot has the digest of the tree
+     * @param withDigest whether to include the tree's digest
      */
     void writeTo(SnapshotWriter writer, Progress progress, boolean withDigest) {
         sessions.forEach(writer::session);
@@ -219,7 +219,7 @@ final class StoredState {
         return tree;
     }
 
-    /** Timeouts in milliseconds by session. */
+    /** Returns the session timeouts in milliseconds, by session id. */
     SortedMap<Long, Integer> sessions() {
         return sessions;
     }
@@ -228,17 +228,17 @@ final class StoredState {
         return tree.lastZxid();
     }
 
-    /** The zxid of the snapshot it began with, 0 for none. */
+    /** Returns the zxid of the loaded snapshot, or 0 if there was none. */
     long snapshotZxid() {
         return snapshotZxid;
     }
 
-    /** Transactions taken from the log. */
+    /** Returns the number of transactions replayed from the log. */
     long replayed() {
         return replayed;
     }
 
-    /** What is not as it should be, although a server would start. */
+    /** Returns the warnings: problems that would not prevent startup. */
     List<String> remarks() {
         return remarks;
     }

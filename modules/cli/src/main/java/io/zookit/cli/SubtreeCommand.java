@@ -11,7 +11,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** How many znodes and bytes lie below each znode of a snapshot. The work of {@code zkSnapshotRecursiveSummaryToolkit.sh}. */
+/**
+ * Prints the znode count and data size of each subtree in a snapshot. Implements
+ * {@code zkSnapshotRecursiveSummaryToolkit.sh}.
+ */
 @Command(
         name = "subtree",
         description = "Count znodes and bytes below each znode of one snapshot file. A server may run.",

@@ -10,7 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Says how much there is, and where most of it. */
+/** Prints totals for the stored data, and the znodes with the most data and children. */
 @Command(
         name = "summary",
         description =

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The files of the plugins to begin with, which the build puts into this module. */
+/** Reads the plugin project templates, which the build packages into this module. */
 final class TemplateFiles {
-    /** No name of a package, so that nothing in it counts as code of this module. */
+    /** Not a valid package name, so that its files are not treated as a package of this module. */
     private static final String ROOT = "project-templates/";
 
     private TemplateFiles() {}
 
-    /** All files of a template, by their place in it. */
+    /** Returns the files of a template, by relative path. */
     static Map<String, byte[]> of(String kind) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
         String prefix = ROOT + kind + "/";

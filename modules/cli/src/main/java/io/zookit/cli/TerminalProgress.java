@@ -4,9 +4,9 @@ import io.zookit.backup.BackupProgress;
 import java.io.PrintWriter;
 import java.util.Map;
 
-/** A line that counts, on a terminal alone: a nightly job's mail has no use for it. */
+/** A progress counter that is shown only on a terminal, to keep it out of the output of cron jobs. */
 final class TerminalProgress implements BackupProgress {
-    /** Set by the script where standard error is a terminal. */
+    /** Set by the script if standard error is a terminal. */
     private static final String PROPERTY = "zookit.terminal";
 
     private static final long STEP = 1_000;
@@ -38,7 +38,7 @@ final class TerminalProgress implements BackupProgress {
         err.flush();
     }
 
-    /** Leaves the line. */
+    /** Ends the progress line, if one was printed. */
     void end() {
         if (shown && next > STEP) {
             err.println();

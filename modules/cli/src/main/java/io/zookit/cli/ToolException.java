@@ -1,6 +1,6 @@
 package io.zookit.cli;
 
-/** A tool cannot do what it was asked. The message says what, where and what to do. */
+/** A command has failed. The message gives the problem, its location and the remedy. */
 final class ToolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ final class ToolException extends RuntimeException {
         this(message, Main.EXIT_NO_DATA_ACCESS);
     }
 
-    /** With the exit code that scripts know from Apache's tool of the same purpose. */
+    /** Creates an exception with a specific exit code, such as that of the corresponding Apache ZooKeeper tool. */
     ToolException(String message, int exitCode) {
         super(message);
         this.exitCode = exitCode;

@@ -21,14 +21,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Shows who asks a running server for most. */
+/** Shows the paths, clients and users that cause the most load on a running server. */
 @Command(
         name = "top",
         description =
                 "Show the paths, clients and users with the most requests, bytes, watches, children and data of a running server.",
         mixinStandardHelpOptions = true)
 final class TopCommand implements Callable<Integer> {
-    /** Where zkTool.sh says that the output is read on a terminal. */
+    /** Set by zkTool.sh if standard output is a terminal. */
     private static final String SCREEN_PROPERTY = "zookit.screen";
 
     private static final String SECURE = "https://";
@@ -81,7 +81,7 @@ final class TopCommand implements Callable<Integer> {
                 out.println(answer);
                 out.flush();
             }
-            // Fails when it says that there is nothing to show: a script sees that by the exit code.
+            // Throws if the response reports an error, so that the exit code shows it even with --json.
             Map<?, ?> fields = read(answer);
             if (!json) {
                 out.print((screen ? EMPTY_SCREEN : "") + TopText.of(server, fields));
@@ -124,7 +124,7 @@ final class TopCommand implements Callable<Integer> {
         }
     }
 
-    /** Without TLS the module for it need not be there. */
+    /** Uses the TLS classes only for HTTPS, because their module may otherwise be absent. */
     private String reason(IOException silent) {
         return server.startsWith(SECURE) ? SecureSockets.reason(silent) : String.valueOf(silent.getMessage());
     }

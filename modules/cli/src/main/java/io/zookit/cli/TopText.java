@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The answer of the admin command {@code top} for people: a table for each list in it. */
+/** Formats the response of the admin command {@code top} as one table per list. */
 final class TopText {
     private TopText() {}
 
@@ -33,7 +33,7 @@ final class TopText {
         }
     }
 
-    /** Names are texts of clients, and a terminal obeys control characters. */
+    /** Escapes control characters, because names come from clients and a terminal would interpret them. */
     private static String plain(String name) {
         StringBuilder plain = new StringBuilder();
         name.chars().forEach(character -> {

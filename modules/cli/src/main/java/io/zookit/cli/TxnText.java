@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions as text.
+ * Formats transactions as text.
  *
- * @param withData whether data is shown, as hexadecimal digits; it may be a secret
+ * @param withData whether to show znode data, in hexadecimal; it may contain secrets
  */
 record TxnText(boolean withData) {
     String line(LoggedTxn logged) {
@@ -60,7 +60,7 @@ record TxnText(boolean withData) {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** The one znode a transaction is about, {@code null} for none. */
+    /** Returns the path of a transaction that affects a single znode, otherwise {@code null}. */
     static @Nullable String pathOf(Txn txn) {
         if (txn instanceof Txn.Create create) {
             return create.path();
@@ -74,7 +74,10 @@ record TxnText(boolean withData) {
         return txn instanceof Txn.Check check ? check.path() : null;
     }
 
-    /** {@code scheme:id:permissions}, separated by commas; of digests only the user, since the rest is as good as a password. */
+    /**
+     * Formats an ACL as comma-separated {@code scheme:id:permissions}. For a digest, shows only the user, because the
+     * hash is as sensitive as a password.
+     */
     static String aclText(List<Acl> acl) {
         return acl.stream()
                 .map(entry -> entry.id().scheme() + ":" + shown(entry) + ":" + permissions(entry.permissions()))

@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** Reads everything there is and compares every checksum and digest. */
+/** Reads all stored data and verifies every checksum and digest. */
 @Command(
         name = "verify",
         description =

@@ -1,6 +1,7 @@
 /**
- * Tools for stored data and configurations: {@link io.zookit.cli.Main} and one class for each command. Data is opened through the
- * kernel and the storage contract like a server does, with its lock, so a tool and a server never work on the same data.
+ * Tools for stored data and configurations: {@link io.zookit.cli.Main} and one class per command. Data is opened
+ * through the kernel and the storage SPI with the same lock as in a server, so a tool and a server never have it open
+ * at the same time.
  */
 @NullMarked
 package io.zookit.cli;
