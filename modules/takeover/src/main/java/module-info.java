@@ -1,4 +1,4 @@
-/** The exchange of the members of a running ensemble, one by one. */
+/** Rolling migration of a running ensemble between Apache ZooKeeper and Zookit. */
 module io.zookit.takeover {
     requires info.picocli;
     requires io.zookit.client;

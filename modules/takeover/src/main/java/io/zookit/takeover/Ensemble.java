@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What all members said at one moment. Those that said nothing do not serve. */
+/** The status of all members at one point in time. A member without a report is considered not to be serving. */
 final class Ensemble {
     private final List<Place> places;
     private final Map<Place, Report> reports;
@@ -18,7 +18,7 @@ final class Ensemble {
         this.reports = reports;
     }
 
-    /** Asks each member once. */
+    /** Queries each member once. */
     static Ensemble look(List<Place> places, Function<Place, Optional<Report>> ask) {
         Map<Place, Report> reports = new LinkedHashMap<>();
         places.forEach(place -> ask.apply(place).ifPresent(report -> reports.put(place, report)));
@@ -29,12 +29,12 @@ final class Ensemble {
         return Optional.ofNullable(reports.get(place));
     }
 
-    /** Connections of clients to all members. */
+    /** Returns the total number of client connections. */
     int connections() {
         return reports.values().stream().mapToInt(Report::connections).sum();
     }
 
-    /** The newest transaction that any of them has. */
+    /** Returns the highest zxid of any member. */
     long newestZxid() {
         return reports.values().stream()
                 .map(Report::zxid)
@@ -42,14 +42,14 @@ final class Ensemble {
                 .orElse(0L);
     }
 
-    /** Whether a member has all that was there at an earlier look. */
+    /** Returns whether a member has reached a zxid. */
     boolean has(Place place, long zxid) {
         return report(place)
                 .filter(report -> Long.compareUnsigned(report.zxid(), zxid) >= 0)
                 .isPresent();
     }
 
-    /** Why no member may be stopped now; nothing when one may. */
+    /** Returns why no member may be stopped now, or empty if one may. */
     Optional<String> reasonToWait() {
         for (Place place : places) {
             Report report = reports.get(place);
@@ -72,7 +72,7 @@ final class Ensemble {
         return (int) reports.values().stream().filter(Report::votes).count();
     }
 
-    /** How many of the voters are needed. */
+    /** Returns the size of a majority of the voters. */
     int quorum() {
         return voters() / 2 + 1;
     }
@@ -81,7 +81,10 @@ final class Ensemble {
         return reports.values().stream().anyMatch(Report::leads);
     }
 
-    /** The members that are not of a kind yet: observers, then followers, the leader last, so that the lead changes once. */
+    /**
+     * Returns the members that are not of the given kind: observers, then followers, then the leader, so that the
+     * leader changes only once.
+     */
     List<Place> toBecome(Kind kind) {
         return reports.entrySet().stream()
                 .filter(entry -> entry.getValue().kind() != kind)
@@ -94,7 +97,7 @@ final class Ensemble {
         return report.leads() ? 2 : report.votes() ? 1 : 0;
     }
 
-    /** A line for each member, for people. */
+    /** Returns a human-readable table with one line per member. */
     String table() {
         return places.stream()
                 .map(place -> "  %-28s %s"

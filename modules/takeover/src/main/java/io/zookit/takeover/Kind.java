@@ -1,6 +1,6 @@
 package io.zookit.takeover;
 
-/** Whose server a member is. */
+/** The server implementation that a member runs. */
 enum Kind {
     APACHE("Apache ZooKeeper"),
     ZOOKIT("Zookit");

@@ -21,32 +21,34 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Servers over the network, commands by the shell, and the operator at a terminal. */
+/**
+ * The real environment: queries servers over the network, runs commands with {@code sh}, and prompts on the terminal.
+ */
 final class LiveSite implements Site {
     private static final int ANSWER_MILLIS = 5_000;
     private static final int ANSWER_BYTES_MAX = 1 << 16;
     private static final long PAUSE_MILLIS = 250;
-    /** What a server says to a word that its configuration does not allow. */
+    /** Part of the response to a four-letter command that is not whitelisted. */
     private static final String REFUSED = "not in the whitelist";
-    /** The znode that every ensemble since ZooKeeper 3.5 keeps its members in. */
+    /** The znode that holds the membership since ZooKeeper 3.5. */
     private static final String CONFIGURATION = "/zookeeper/config";
 
-    /** What a command is for. */
+    /** The key of an operator command: an action on a kind of server. */
     record Purpose(Action action, Kind kind) {}
 
     private final Map<Purpose, String> commands;
     private final long patienceMillis;
     private final PrintStream output;
     private final Optional<BufferedReader> answers;
-    /** Members whose operator was told that they may not answer. */
+    /** The members that have rejected {@code srvr}. Each is reported once. */
     private final Set<Place> refusing = new HashSet<>();
-    /** Members whose operator was told that they do not say who the members are. */
+    /** The members whose membership could not be read. Each is reported once. */
     private final Set<Place> reticent = new HashSet<>();
 
     /**
-     * @param commands one for each purpose, for the shell; {@code ZK_HOST} and {@code ZK_PORT} say for which member
-     * @param patienceMillis how long a command may take
-     * @param answers empty when the operator is not to be asked
+     * @param commands the shell command for each purpose; {@code ZK_HOST} and {@code ZK_PORT} identify the member
+     * @param patienceMillis the timeout of a command
+     * @param answers the operator's input, or empty to run without prompts
      */
     LiveSite(Map<Purpose, String> commands, long patienceMillis, PrintStream output, Optional<BufferedReader> answers) {
         this.commands = Map.copyOf(commands);
@@ -105,7 +107,7 @@ final class LiveSite implements Site {
         if (command == null) {
             throw new IllegalStateException("there is no command to " + action + " " + kind);
         }
-        // The answers at the terminal are not for the command: ssh would read them.
+        // Keep the terminal's input from the command: ssh would consume the operator's responses.
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(Redirect.from(new java.io.File("/dev/null")))
                 .redirectOutput(Redirect.INHERIT)
@@ -116,7 +118,7 @@ final class LiveSite implements Site {
         try {
             Process process = builder.start();
             if (!process.waitFor(patienceMillis, TimeUnit.MILLISECONDS)) {
-                // The shell and what it runs: a step that goes on would start a server beside the one that is put back.
+                // Also stop the shell's children. They could otherwise start a server next to the restored one.
                 process.descendants().forEach(ProcessHandle::destroy);
                 process.destroy();
                 say("It has not ended in time: " + command);

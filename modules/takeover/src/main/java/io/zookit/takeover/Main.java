@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The command line: what {@code bin/zkTool.sh takeover} starts. */
+/** The entry point of {@code bin/zkTool.sh takeover}. */
 public final class Main {
     private static final int EXIT_NORMAL = 0;
     private static final int EXIT_NOT_DONE = 1;
@@ -27,7 +27,7 @@ public final class Main {
     private static final int PATIENCE_SECONDS = 300;
     private static final String CHECK_OPTION = "--check-zookit";
 
-    /** The options for commands, with what each is for. */
+    /** The options that supply the stop and start commands. */
     private static final Map<String, Purpose> COMMANDS = Map.of(
             "--stop-apache", new Purpose(Action.STOP, Kind.APACHE),
             "--start-zookit", new Purpose(Action.START, Kind.ZOOKIT),
@@ -36,7 +36,7 @@ public final class Main {
 
     private Main() {}
 
-    /** Runs the command and ends the process with its exit code: 0 done, 1 not done, 2 not understood. */
+    /** Runs the command and exits with 0 on success, 1 if the migration is incomplete, or 2 for invalid arguments. */
     public static void main(String[] words) {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         System.exit(execute(words, System.out, input));
@@ -105,7 +105,7 @@ public final class Main {
         return takeover.run(target) ? EXIT_NORMAL : EXIT_NOT_DONE;
     }
 
-    /** Without annotations: a module stays closed to reflection. */
+    /** Builds the options without annotations, so that the module need not be open to reflection. */
     private static CommandSpec specification() {
         CommandSpec command = CommandSpec.create().name("zkTool.sh takeover");
         command.usageMessage()

@@ -12,24 +12,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Who the members of an ensemble are, as one of them tells.
+ * The ensemble's membership as reported by one member.
  *
- * @param self the number of the one that tells
- * @param members their server lines, by number
- * @param quorum when they can decide
+ * @param self the server id of the reporting member
+ * @param members the {@code server.N} lines, by server id
+ * @param quorum the quorum rule
  */
 record Membership(long self, SortedMap<Long, String> members, Quorum quorum) {
     private static final Pattern SERVER = Pattern.compile("\\s*server\\.(\\d{1,18})\\s*=.*");
-    /** A session's id begins with the number of the server that has made it, of which it has room for one byte. */
+    /** The top byte of a session id is the low byte of the id of the server that created the session. */
     private static final int SERVER_SHIFT = 56;
 
     private static final long SERVER_MASK = 0xff;
     private static final String OBSERVER = ":observer";
 
     /**
-     * Reads what a session with a member has shown.
+     * Parses the membership obtained from a session with a member.
      *
-     * @param sessionId of a session that this member has begun
+     * @param sessionId the id of a session that this member created
      * @param configuration the data of {@code /zookeeper/config}
      */
     static Membership of(long sessionId, String configuration) {
@@ -48,21 +48,21 @@ record Membership(long self, SortedMap<Long, String> members, Quorum quorum) {
         return new Membership(sessionId >>> SERVER_SHIFT, members, Quorum.of(configuration, voters));
     }
 
-    /** The number of a member, as far as a session's id shows it. */
+    /** Parses a server id and reduces it to the byte that a session id contains. */
     static long number(String digits) {
         return Long.parseLong(digits) & SERVER_MASK;
     }
 
-    /** Whether the others can decide while the member that tells is stopped. */
+    /** Returns whether the other members form a quorum without the reporting one. */
     boolean canSpareSelf() {
         return quorum.isThereWithout(self);
     }
 
     /**
-     * Compares the members with the places that the operator has named.
+     * Checks the membership against the addresses that the operator has given.
      *
-     * @param told what each place tells; nothing where it could not be asked
-     * @return what is wrong, as a clause; empty when each member is named once, as far as can be told
+     * @param told the membership reported by each address; empty if it could not be read
+     * @return a description of the problem, or empty if each member appears to be listed exactly once
      */
     static Optional<String> flaw(Map<Place, Optional<Membership>> told) {
         Map<Long, Place> named = new HashMap<>();
@@ -82,7 +82,7 @@ record Membership(long self, SortedMap<Long, String> members, Quorum quorum) {
             }
         }
         members.keySet().removeAll(named.keySet());
-        // Each that could not be asked may be one of those that seem to be missing.
+        // Each address that could not be queried may be one of the members that seem to be missing.
         return members.size() <= silent
                 ? Optional.empty()
                 : Optional.of("not all members are named. Add where clients connect to "

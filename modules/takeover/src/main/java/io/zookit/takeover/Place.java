@@ -1,17 +1,17 @@
 package io.zookit.takeover;
 
 /**
- * Where a member's clients connect.
+ * The client address of a member.
  *
- * @param host a name or an address, one of IPv6 without brackets
+ * @param host a host name or an address; IPv6 without brackets
  */
 record Place(String host, int port) {
     private static final int STANDARD_PORT = 2181;
 
     /**
-     * Reads {@code host}, {@code host:port} or {@code [address]:port}.
+     * Parses {@code host}, {@code host:port} or {@code [address]:port}.
      *
-     * @throws IllegalArgumentException when it is none of these
+     * @throws IllegalArgumentException if the text has none of these forms
      */
     static Place parse(String text) {
         int end = text.startsWith("[") ? text.indexOf(']') : text.lastIndexOf(':') - 1;

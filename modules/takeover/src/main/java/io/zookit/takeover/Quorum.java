@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which members can decide without the others: as ZooKeeper counts them, more than half of the weight in more than half of the groups. Without groups
- * all voters are one, and each has the weight 1.
+ * ZooKeeper's quorum rule: more than half of the weight in more than half of the groups. Without configured groups, all
+ * voters form one group and each has weight 1.
  *
- * @param groups the weight of each voter, by its number, in each group
- * @param areGroupsGiven whether the configuration has groups
+ * @param groups for each group, the weight of each voter by server id
+ * @param areGroupsGiven whether the configuration defines groups
  */
 record Quorum(SortedMap<Long, Map<Long, Long>> groups, boolean areGroupsGiven) {
     private static final Pattern GROUP =
@@ -24,10 +24,10 @@ record Quorum(SortedMap<Long, Map<Long, Long>> groups, boolean areGroupsGiven) {
     private static final long USUAL_WEIGHT = 1;
 
     /**
-     * Reads the groups and weights.
+     * Parses the groups and weights.
      *
      * @param configuration the data of {@code /zookeeper/config}
-     * @param voters all members that are no observers, by their {@link Membership#number}
+     * @param voters the members that are not observers, by their {@link Membership#number}
      */
     static Quorum of(String configuration, Set<Long> voters) {
         Map<Long, Long> weights = new HashMap<>();
@@ -60,7 +60,7 @@ record Quorum(SortedMap<Long, Map<Long, Long>> groups, boolean areGroupsGiven) {
         return new Quorum(groups, areGroupsGiven);
     }
 
-    /** Whether all voters but one can decide. */
+    /** Returns whether the voters form a quorum without the given member. */
     boolean isThereWithout(long member) {
         int needed = 0;
         int decided = 0;

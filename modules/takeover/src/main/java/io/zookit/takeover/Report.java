@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a member says of itself, by the four-letter word {@code srvr}.
+ * A member's status, from the four-letter command {@code srvr}.
  *
  * @param mode {@code leader}, {@code follower}, {@code observer} or {@code standalone}
- * @param zxid of the last transaction it has
- * @param connections of clients, this question's among them
+ * @param zxid its last transaction
+ * @param connections the number of client connections, including that of this query
  */
 record Report(Kind kind, String version, String mode, long zxid, int connections) {
     private static final String VERSION = "Zookeeper version";
 
-    /** Reads an answer; nothing when the member does not serve. */
+    /** Parses a response. Returns empty if the member is not serving. */
     static Optional<Report> parse(String answer) {
         Map<String, String> lines = answer.lines()
                 .filter(line -> line.contains(": "))

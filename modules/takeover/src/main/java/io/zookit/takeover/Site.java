@@ -3,33 +3,33 @@ package io.zookit.takeover;
 import java.util.List;
 import java.util.Optional;
 
-/** The world of a takeover. */
+/** The environment of a takeover: the servers, the operator's commands, the terminal and the clock. */
 interface Site {
-    /** Asks a member what it is; nothing when it does not serve. */
+    /** Queries a member's status. Returns empty if it is not serving. */
     Optional<Report> ask(Place place);
 
-    /** Whether a member that was asked serves, and is not allowed to say what it is. */
+    /** Returns whether a member has rejected the status query because {@code srvr} is not whitelisted. */
     boolean mayNotAnswer(Place place);
 
-    /** Asks a member who the members are; nothing when it does not tell. */
+    /** Reads the membership from a member. Returns empty if that fails. */
     Optional<Membership> members(Place place);
 
-    /** Runs the operator's command that checks, stops or starts a server of a kind at a place, and returns its exit code. */
+    /** Runs the operator's command that checks, stops or starts a server at an address, and returns its exit code. */
     int run(Action action, Kind kind, Place place);
 
-    /** Tells the operator something. */
+    /** Prints a message for the operator. */
     void say(String text);
 
-    /** Has the operator choose one of some words; without an answer it is the first. */
+    /** Prompts the operator to choose one of the words. Without input, returns the first. */
     String choose(String question, List<String> words);
 
-    /** A time that only grows. */
+    /** Returns the time of a monotonic clock. */
     long nowMillis();
 
-    /** Lets some time pass before the members are asked again. */
+    /** Waits before the members are polled again. */
     void pause();
 
-    /** What is done to a server. */
+    /** An operation on a server. */
     enum Action {
         /** Validates the configuration without affecting the running server. */
         CHECK,

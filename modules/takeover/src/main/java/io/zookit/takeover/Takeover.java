@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Exchanges the members of an ensemble for servers of the other kind. Before each step all members serve, so that the others are a quorum
- * without the one that stops; after it, the member has what the others have and the clients are back. What was done before shows in
- * what the members say: a new run goes on from there, in either direction. One that was ended between the stop and the start of a member leaves it
- * down, and the next one offers to start it.
+ * A rolling migration that replaces the members of an ensemble with servers of the other kind. Each step starts only
+ * when all members are serving, so that the others keep a quorum. It ends when the new server has caught up and the
+ * clients have reconnected.
+ *
+ * <p>Progress is derived from the members' status, so a new run resumes in either direction. A run that is aborted
+ * between stopping and starting a member leaves it down, and the next run offers to start it.
  */
 final class Takeover {
     private static final String AGAIN = "again";
@@ -27,7 +29,7 @@ final class Takeover {
     private final Site site;
     private final long patienceMillis;
 
-    /** A step that has failed, with the reason. */
+    /** A step has failed; the message gives the reason. */
     private static final class StepException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -37,8 +39,8 @@ final class Takeover {
     }
 
     /**
-     * @param places of all members, observers too
-     * @param patienceMillis how long a member may take to stop, to start, or to get the data
+     * @param places the addresses of all members, including observers
+     * @param patienceMillis how long a member may take to stop, start or catch up
      */
     Takeover(List<Place> places, Site site, long patienceMillis) {
         this.places = places;
@@ -51,9 +53,9 @@ final class Takeover {
     }
 
     /**
-     * Says what would change.
+     * Prints the planned changes.
      *
-     * @return whether the exchange can begin now
+     * @return whether the migration can start now
      */
     boolean plan(Kind target) {
         Ensemble now = look();
@@ -62,7 +64,7 @@ final class Takeover {
         for (Place place : places) {
             told.put(place, now.report(place).isPresent() ? site.members(place) : Optional.empty());
         }
-        // Who is not named would be counted neither for the quorum nor for the exchange.
+        // An unlisted member would be left out of both the quorum calculation and the migration.
         Optional<String> reason = Membership.flaw(told).or(now::reasonToWait).or(() -> now.toBecome(target).stream()
                 .flatMap(place -> reasonToKeep(place, told.getOrDefault(place, Optional.empty())).stream())
                 .findFirst());
@@ -110,7 +112,10 @@ final class Takeover {
         return told.filter(members -> members.quorum().areGroupsGiven()).isPresent();
     }
 
-    /** Why a member cannot be stopped though all others serve; nothing when it can, as far as it tells. */
+    /**
+     * Returns why a member cannot be stopped even if all others are serving, or empty if its membership shows no
+     * reason.
+     */
     private static Optional<String> reasonToKeep(Place place, Optional<Membership> told) {
         return told.filter(members -> !members.canSpareSelf())
                 .map(members -> "without " + place + " the others have no quorum" + BY_GROUPS
@@ -118,10 +123,10 @@ final class Takeover {
     }
 
     /**
-     * Offers to start each member that does not serve: an exchange that was ended between its stop and its start has left it so, and only the operator
-     * knows which server has its newest data.
+     * Offers to start each member that is not serving. An aborted run may have left it down, and only the operator
+     * knows which kind of server has its newest data.
      *
-     * @return whether one was started, and none is left
+     * @return whether at least one member was started and none remains down
      */
     boolean startMissing() {
         boolean started = false;
@@ -142,9 +147,9 @@ final class Takeover {
     }
 
     /**
-     * Exchanges all members that are not of a kind yet.
+     * Replaces all members that are not of the target kind.
      *
-     * @return whether all are of that kind in the end
+     * @return whether all members are of that kind at the end
      */
     boolean run(Kind target) {
         while (true) {
@@ -178,7 +183,10 @@ final class Takeover {
         }
     }
 
-    /** Leads all members back. They are of the wanted kind in the end only if the operator has changed the direction once more. */
+    /**
+     * Rolls all members back. Returns true only if the operator reverses the direction again and all end up as the
+     * target kind.
+     */
     private boolean hasTurnedRoundTwice(Kind target) {
         if (run(target.other())) {
             return false;
@@ -217,7 +225,10 @@ final class Takeover {
         site.say(place + " is a server of " + target + ".");
     }
 
-    /** Clients that lost their connection find another member; some may have ended meanwhile. */
+    /**
+     * Waits until 90% of the earlier connections are back. Clients reconnect to other members, but some may have
+     * exited.
+     */
     private boolean clientsAreBack(int before) {
         try {
             Ensemble now = await(
@@ -261,16 +272,16 @@ final class Takeover {
         }
     }
 
-    /** Puts a server of the kind that was there back, unless it still serves. */
+    /** Starts a server of the given kind again, unless one is still serving. */
     private boolean restore(Place place, Kind kind) {
         Optional<Report> now = site.ask(place);
         if (now.filter(report -> report.kind() == kind).isPresent()) {
             return true;
         }
         try {
-            // It may have begun to start; if it has not, there is nothing to stop.
+            // The other kind of server may be starting. If it is not, stopping it is harmless.
             site.run(Action.STOP, kind.other(), place);
-            // Two servers on the same data would damage it.
+            // Two servers on the same data would corrupt it.
             await(place + " has stopped", each -> each.report(place).isEmpty());
             command(Action.START, kind, place);
             await(place + " serves as " + kind, each -> each.report(place)

@@ -1,4 +1,7 @@
-/** Exchanges the members of a running ensemble for servers of the other kind, one by one, while clients go on. */
+/**
+ * Rolling migration of a running ensemble between Apache ZooKeeper and Zookit, one member at a time, while clients keep
+ * working.
+ */
 @NullMarked
 package io.zookit.takeover;
 
