@@ -1,4 +1,4 @@
-/** The server under the class names by which scripts, units and monitors know ZooKeeper. */
+/** Launchers with Apache ZooKeeper's class names, for existing scripts, service units and monitoring. */
 module io.zookit.launchers {
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;

@@ -6,7 +6,10 @@ import ch.qos.logback.core.CoreConstants;
 import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.util.CachingDateFormatter;
 
-/** A line of the log as the pattern in {@code conf/logback.xml} has it: {@code %d{ISO8601} [%thread] %-5level %logger{0} - %msg%n}. */
+/**
+ * Formats a log line like the pattern in {@code conf/logback.xml}: {@code %d{ISO8601} [%thread] %-5level %logger{0} -
+ * %msg%n}.
+ */
 final class LineLayout extends LayoutBase<ILoggingEvent> {
     private static final int USUAL_LENGTH = 160;
     private static final int LEVEL_WIDTH = 5;

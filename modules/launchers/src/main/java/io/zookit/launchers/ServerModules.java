@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Starts the server, or the tools, whether Java was started with the modules of {@code lib/} or with its jars on the class path. Plugins are modules
- * that need the server's modules around them, so a start from the class path makes these first.
+ * Starts the server or the tools, whether {@code lib/} is on the module path or the class path. Plugins are modules
+ * that depend on the server's modules, so a launch from the class path first creates a module layer.
  */
 public final class ServerModules {
     private static final String PLUGINS_PROPERTY = "zookit.plugins";
@@ -24,10 +24,10 @@ public final class ServerModules {
     private ServerModules() {}
 
     /**
-     * Runs the server until it is stopped, and ends the process with its exit code.
+     * Runs the server until it is stopped, and exits with its exit code.
      *
-     * @param launcher the class that Java was told to start
-     * @param arguments those of the server's own command line
+     * @param launcher the main class of the process
+     * @param arguments the server's command-line arguments
      */
     public static void start(Class<?> launcher, String[] arguments) {
         if (launcher.getModule().isNamed()) {
@@ -38,9 +38,9 @@ public final class ServerModules {
     }
 
     /**
-     * Runs a command of {@code zkTool.sh}, and ends the process with its exit code.
+     * Runs a command of {@code zkTool.sh}, and exits with its exit code.
      *
-     * @param launcher the class that Java was told to start
+     * @param launcher the main class of the process
      */
     public static void startTool(Class<?> launcher, String... arguments) {
         if (launcher.getModule().isNamed()) {
@@ -67,7 +67,7 @@ public final class ServerModules {
 
     private static ModuleLayer modulesOf(Path lib, String module) {
         ModuleLayer boot = ModuleLayer.boot();
-        // Binding the services brings in what the server finds by name only: its logging.
+        // Service binding adds the logging implementation, which the server loads only as a service.
         Configuration configuration =
                 boot.configuration().resolveAndBind(ModuleFinder.of(lib), ModuleFinder.of(), Set.of(module));
         ClassLoader classPath = ClassLoader.getSystemClassLoader();

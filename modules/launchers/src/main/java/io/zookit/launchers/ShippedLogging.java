@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what {@code conf/logback.xml} says, as long as that file is the one that came with the distribution: to read it takes an eighth of the
- * time of a start. A file that was changed, or a property that it has for rare cases, is left to Logback.
+ * Configures Logback in code if {@code conf/logback.xml} is unmodified, because parsing that file takes an eighth of
+ * the startup time. If the file was changed, or one of its rarely used properties is set, Logback reads it as usual.
  */
 @ConfiguratorRank(ShippedLogging.RANK)
 public final class ShippedLogging extends ContextAwareBase implements Configurator {
-    /** Just before the reader of the file, and so after all others that there may be. */
+    /** Runs just before Logback's XML configurator, and so after any custom configurators. */
     static final int RANK = ConfiguratorRank.NOMINAL + 1;
 
     static final String FILE = "logback.configurationFile";
@@ -51,7 +51,7 @@ public final class ShippedLogging extends ContextAwareBase implements Configurat
 
     private final Map<String, String> properties;
 
-    /** For Logback, which finds it as a service. */
+    /** Called by Logback, which loads this class as a service. */
     public ShippedLogging() {
         this(Config.processProperties());
     }
@@ -91,7 +91,7 @@ public final class ShippedLogging extends ContextAwareBase implements Configurat
         try (InputStream shipped = ShippedLogging.class.getResourceAsStream("logback.xml")) {
             return shipped != null && Arrays.equals(shipped.readAllBytes(), Files.readAllBytes(Path.of(file)));
         } catch (IOException | InvalidPathException unreadable) {
-            // It may be the address of a file, and Logback says what is wrong with it.
+            // The value may be a URL. Logback handles it, or reports the error.
             return false;
         }
     }

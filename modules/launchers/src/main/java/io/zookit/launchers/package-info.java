@@ -1,4 +1,4 @@
-/** Starts the server for the classes with known names. */
+/** Startup and logging support for the launchers that carry Apache ZooKeeper's class names. */
 @NullMarked
 package io.zookit.launchers;
 

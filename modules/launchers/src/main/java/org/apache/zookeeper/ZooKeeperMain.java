@@ -3,11 +3,11 @@ package org.apache.zookeeper;
 import io.zookit.shell.Main;
 import java.io.IOException;
 
-/** The name by which scripts start the command line for clients. */
+/** Starts the command-line client under Apache ZooKeeper's class name. */
 public final class ZooKeeperMain {
     private ZooKeeperMain() {}
 
-    /** Carries out a command, or the lines of standard input, and ends the process with the last exit code. */
+    /** Executes one command, or the lines of standard input, and exits with the last exit code. */
     public static void main(String[] args) throws IOException {
         Main.main(args);
     }

@@ -1,4 +1,4 @@
-/** A known name for the command line's main class. */
+/** The launcher for the command-line client. */
 @NullMarked
 package org.apache.zookeeper;
 

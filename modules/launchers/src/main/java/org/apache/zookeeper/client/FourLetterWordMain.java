@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The name by which scripts ask a server a four-letter word. */
+/** Sends a four-letter command, under Apache ZooKeeper's class name. */
 public final class FourLetterWordMain {
-    /** Where {@code zkServer.sh} names the configuration of the server that it asks. */
+    /** The system property in which {@code zkServer.sh} passes the configuration file of the queried server. */
     private static final String CONFIGURATION = "zookit.config";
 
     private static final String CLIENT_KEYS = "zookeeper.ssl.";
@@ -19,7 +19,9 @@ public final class FourLetterWordMain {
 
     private FourLetterWordMain() {}
 
-    /** Takes host, port, word and, for TLS, {@code true}, and prints the answer. */
+    /**
+     * Prints the response to a command. The arguments are the host, the port, the command and, for TLS, {@code true}.
+     */
     public static void main(String[] args) throws IOException {
         if (args.length < ARGUMENTS_MIN || args.length > ARGUMENTS_MIN + 1) {
             System.out.println("Usage: FourLetterWordMain <host> <port> <cmd> <secure(optional)>");
@@ -38,7 +40,10 @@ public final class FourLetterWordMain {
         }
     }
 
-    /** Those of a client; or, where there are none, the server's own keys, which are for a host name that this machine need not have. */
+    /**
+     * Returns the client TLS properties. If there are none, uses the server's own TLS settings without hostname
+     * verification, because its certificate may not cover the name used locally.
+     */
     private static Map<String, String> properties() {
         Map<String, String> process = Config.processProperties();
         String file = process.get(CONFIGURATION);

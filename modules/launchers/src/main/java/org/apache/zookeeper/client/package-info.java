@@ -1,4 +1,4 @@
-/** The known name of the class that asks a four-letter word. */
+/** The launcher for four-letter commands. */
 @NullMarked
 package org.apache.zookeeper.client;
 

@@ -2,11 +2,14 @@ package org.apache.zookeeper.server;
 
 import io.zookit.launchers.ServerModules;
 
-/** The name by which nightly jobs delete old snapshots and logs, also beside a running server. */
+/** Deletes old snapshots and logs, under Apache ZooKeeper's class name. The server may be running. */
 public final class PurgeTxnLog {
     private PurgeTxnLog() {}
 
-    /** Takes the directory of the log, that of the snapshots if it is another one, and {@code -n} with how many snapshots stay. */
+    /**
+     * Runs the purge. The arguments are {@code dataLogDir [snapDir] -n count}, where count is the number of snapshots
+     * to retain.
+     */
     public static void main(String[] args) {
         int count = args.length - 1;
         if (args.length < 3

@@ -3,11 +3,11 @@ package org.apache.zookeeper.server;
 import io.zookit.launchers.ServerModules;
 import java.util.stream.Stream;
 
-/** The name by which scripts have two snapshots compared. */
+/** Compares two snapshots, under Apache ZooKeeper's class name. */
 public final class SnapshotComparer {
     private SnapshotComparer() {}
 
-    /** Takes what {@code zkSnapshotComparer.sh} takes. */
+    /** Accepts the arguments of {@code zkSnapshotComparer.sh}. */
     public static void main(String[] args) {
         ServerModules.startTool(
                 SnapshotComparer.class,

@@ -3,11 +3,11 @@ package org.apache.zookeeper.server;
 import io.zookit.launchers.ServerModules;
 import java.util.stream.Stream;
 
-/** The name by which scripts have a snapshot printed. */
+/** Prints a snapshot, under Apache ZooKeeper's class name. */
 public final class SnapshotFormatter {
     private SnapshotFormatter() {}
 
-    /** Takes what {@code zkSnapShotToolkit.sh} takes. */
+    /** Accepts the arguments of {@code zkSnapShotToolkit.sh}. */
     public static void main(String[] args) {
         ServerModules.startTool(
                 SnapshotFormatter.class,

@@ -3,11 +3,11 @@ package org.apache.zookeeper.server;
 import io.zookit.launchers.ServerModules;
 import java.util.stream.Stream;
 
-/** The name by which scripts have the znodes of a snapshot counted. */
+/** Prints the subtree sizes of a snapshot, under Apache ZooKeeper's class name. */
 public final class SnapshotRecursiveSummary {
     private SnapshotRecursiveSummary() {}
 
-    /** Takes what {@code zkSnapshotRecursiveSummaryToolkit.sh} takes. */
+    /** Accepts the arguments of {@code zkSnapshotRecursiveSummaryToolkit.sh}. */
     public static void main(String[] args) {
         ServerModules.startTool(
                 SnapshotRecursiveSummary.class,

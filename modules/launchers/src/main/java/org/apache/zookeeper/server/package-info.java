@@ -1,4 +1,4 @@
-/** A known name for the server's main class. */
+/** The launchers for the standalone server and for the purge and snapshot tools. */
 @NullMarked
 package org.apache.zookeeper.server;
 

@@ -2,11 +2,11 @@ package org.apache.zookeeper.version;
 
 import io.zookit.launchers.ServerModules;
 
-/** The name by which scripts ask for the version. */
+/** Prints the version, under Apache ZooKeeper's class name. */
 public final class VersionInfoMain {
     private VersionInfoMain() {}
 
-    /** Prints what {@code zkServer.sh version} prints. */
+    /** Prints the same output as {@code zkServer.sh version}. */
     public static void main(String[] args) {
         ServerModules.start(VersionInfoMain.class, new String[] {"--version"});
     }

@@ -1,4 +1,4 @@
-/** The known name of the class that prints the version. */
+/** The launcher that prints the version. */
 @NullMarked
 package org.apache.zookeeper.version;
 

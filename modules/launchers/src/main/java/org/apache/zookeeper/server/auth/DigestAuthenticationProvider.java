@@ -5,7 +5,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** The name by which people make the id of a digest ACL, or of {@code zookeeper.DigestAuthenticationProvider.superDigest}. */
+/**
+ * Generates the id for a digest ACL or for {@code zookeeper.DigestAuthenticationProvider.superDigest}, under Apache
+ * ZooKeeper's class name.
+ */
 public final class DigestAuthenticationProvider {
     private DigestAuthenticationProvider() {}
 

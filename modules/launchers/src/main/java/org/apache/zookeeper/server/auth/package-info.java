@@ -1,4 +1,4 @@
-/** The known name of the class that makes digests. */
+/** The launcher for the digest generator. */
 @NullMarked
 package org.apache.zookeeper.server.auth;
 

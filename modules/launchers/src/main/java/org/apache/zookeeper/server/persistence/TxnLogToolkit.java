@@ -3,11 +3,11 @@ package org.apache.zookeeper.server.persistence;
 import io.zookit.launchers.ServerModules;
 import java.util.stream.Stream;
 
-/** The name by which scripts start the tool for log files. */
+/** Starts the transaction log tool under Apache ZooKeeper's class name. */
 public final class TxnLogToolkit {
     private TxnLogToolkit() {}
 
-    /** Takes what {@code zkTxnLogToolkit.sh} takes. */
+    /** Accepts the arguments of {@code zkTxnLogToolkit.sh}. */
     public static void main(String[] args) {
         ServerModules.startTool(
                 TxnLogToolkit.class,

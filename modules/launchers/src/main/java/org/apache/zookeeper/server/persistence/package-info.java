@@ -1,4 +1,4 @@
-/** The known name of the tool for log files. */
+/** The launcher for the transaction log tool. */
 @NullMarked
 package org.apache.zookeeper.server.persistence;
 

@@ -1,4 +1,4 @@
-/** A known name for the server's main class. */
+/** The main launcher for the server. */
 @NullMarked
 package org.apache.zookeeper.server.quorum;
 

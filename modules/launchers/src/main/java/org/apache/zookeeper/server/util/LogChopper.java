@@ -2,13 +2,13 @@ package org.apache.zookeeper.server.util;
 
 import io.zookit.launchers.ServerModules;
 
-/** The name by which scripts cut a log file at a zxid. */
+/** Writes a copy of a log file truncated at a zxid, under Apache ZooKeeper's class name. */
 public final class LogChopper {
     private static final int EXIT_INVALID = 2;
 
     private LogChopper() {}
 
-    /** Takes the last zxid to keep, the file, and the file to write. */
+    /** Writes the copy. The arguments are the last zxid to keep, the log file and the new file. */
     public static void main(String[] args) {
         if (args.length != 3) {
             System.out.println(

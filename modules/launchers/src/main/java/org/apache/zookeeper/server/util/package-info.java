@@ -1,4 +1,4 @@
-/** The known name of the tool that cuts log files. */
+/** The launcher for the tool that truncates log files. */
 @NullMarked
 package org.apache.zookeeper.server.util;
 
