@@ -25,8 +25,9 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a distribution with exactly the plugins of a list: ours by id, others by {@code group:artifact:version}. It brings the parts
- * together; {@code zkAssemble.sh} of the standard distribution does the assembling.
+ * Builds a distribution with exactly the listed plugins: Zookit's own by id, and others by
+ * {@code group:artifact:version}. This goal resolves the artifacts, and then runs {@code zkAssemble.sh} from the
+ * standard distribution.
  */
 @Mojo(name = "assemble", defaultPhase = LifecyclePhase.PACKAGE, threadSafe = true)
 public final class AssembleMojo extends AbstractMojo {
@@ -37,11 +38,14 @@ public final class AssembleMojo extends AbstractMojo {
     private final RepositorySystem repositorySystem;
     private final MavenProjectHelper projectHelper;
 
-    /** The plugins, one a line. */
+    /** The file that lists the plugins, one per line. */
     @Parameter(property = "zookit.list", defaultValue = "${project.basedir}/plugins.list", required = true)
     private @Nullable File list;
 
-    /** What goes over the conf of the standard distribution: at least a zoo.cfg, if the list needs another choice. */
+    /**
+     * An optional directory that is copied over the standard conf directory. It needs a zoo.cfg if the listed plugins
+     * must be selected there.
+     */
     @Parameter(property = "zookit.config", defaultValue = "${project.basedir}/conf", required = true)
     private @Nullable File config;
 
@@ -49,7 +53,10 @@ public final class AssembleMojo extends AbstractMojo {
     @Parameter(property = "zookit.name", defaultValue = "${project.artifactId}", required = true)
     private @Nullable String name;
 
-    /** Whether a Java runtime goes along, cut down to what these plugins need, so that the target needs none. */
+    /**
+     * Whether to bundle a Java runtime, reduced to the modules that the plugins need, so that the target machine needs
+     * no Java installation.
+     */
     @Parameter(property = "zookit.runtime", defaultValue = "false")
     private boolean runtime;
 
@@ -161,7 +168,10 @@ public final class AssembleMojo extends AbstractMojo {
         return script.output();
     }
 
-    /** Other builds can depend on the archives: they are installed and deployed with the project. */
+    /**
+     * Attaches the archives, so that they are installed and deployed with the project and other builds can depend on
+     * them.
+     */
     private void attachArchives(MavenProject owner, Path target) {
         for (String type : ARCHIVES) {
             Path archive = target.resolve(given(name) + "." + type);
@@ -171,7 +181,7 @@ public final class AssembleMojo extends AbstractMojo {
         }
     }
 
-    /** What Maven has filled in. */
+    /** Returns a parameter that Maven has injected. */
     private static <T> T given(@Nullable T parameter) {
         if (parameter == null) {
             throw new IllegalStateException("Maven fills in every parameter before it calls");

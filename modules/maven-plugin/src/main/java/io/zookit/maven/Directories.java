@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directories as a whole. */
+/** Recursive directory operations. */
 final class Directories {
     private Directories() {}
 
-    /** Deletes a directory with all in it, if it is there. */
+    /** Deletes a directory and its contents, if it exists. */
     static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;

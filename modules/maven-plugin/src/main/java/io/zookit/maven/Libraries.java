@@ -19,12 +19,12 @@ import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
 
 /**
- * Jars and archives from the repositories of the build.
+ * Resolves jars and archives from the build's repositories.
  *
- * @param repositories where to look beside the local repository
+ * @param repositories the remote repositories to search in addition to the local one
  */
 record Libraries(RepositorySystem system, RepositorySystemSession session, List<RemoteRepository> repositories) {
-    /** The file of one artifact. */
+    /** Resolves one artifact and returns its file. */
     Path archive(String group, String artifact, String type, String version) throws ArtifactResolutionException {
         Artifact wanted = new DefaultArtifact(group, artifact, type, version);
         return system.resolveArtifact(session, new ArtifactRequest(wanted, repositories, "zookit"))
@@ -34,10 +34,10 @@ record Libraries(RepositorySystem system, RepositorySystemSession session, List<
     }
 
     /**
-     * Makes the directory of a plugin: its jar and the libraries that it brings along, which are its dependencies of the scopes
-     * compile and runtime. What it has as provided is the server's.
+     * Copies a plugin's jar and its compile and runtime dependencies into a directory. The server supplies the
+     * dependencies with scope provided.
      *
-     * @param directory is made
+     * @param directory created if it does not exist
      */
     void copyPlugin(Entry plugin, Path directory) throws DependencyResolutionException, IOException {
         Artifact jar = new DefaultArtifact(plugin.group(), plugin.artifact(), "jar", plugin.version());

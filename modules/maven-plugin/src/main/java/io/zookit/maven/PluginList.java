@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The lines of a list of plugins that name a plugin by its place in a repository, {@code group:artifact:version}. All other lines,
- * and what is wrong with the list as a whole, are left to {@code zkAssemble.sh}, which reads the same file.
+ * Parses the {@code group:artifact:version} lines of a plugin list. {@code zkAssemble.sh} reads the same file; it
+ * handles all other lines and validates the list as a whole.
  */
 final class PluginList {
     private PluginList() {}
 
     /**
-     * A plugin that is not part of Zookit.
+     * A third-party plugin.
      *
-     * @param line its line in the list, from 1
+     * @param line its line number in the list, starting at 1
      */
     record Entry(int line, String group, String artifact, String version) {
         @Override
@@ -23,10 +23,10 @@ final class PluginList {
     }
 
     /**
-     * Reads a list.
+     * Parses a list.
      *
-     * @param lines the file, comments and all
-     * @throws WrongListException when a line with a colon has not the three parts
+     * @param lines the lines of the file, including comments
+     * @throws WrongListException if a line with a colon does not have three non-empty parts
      */
     static List<Entry> read(List<String> lines) throws WrongListException {
         List<Entry> entries = new ArrayList<>();
@@ -44,7 +44,7 @@ final class PluginList {
         return entries;
     }
 
-    /** A list that names no distribution; the message begins with the line. */
+    /** The list is invalid. The message starts with the line number. */
     static final class WrongListException extends Exception {
         private static final long serialVersionUID = 1;
 

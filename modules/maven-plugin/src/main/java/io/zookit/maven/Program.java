@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What became of a program that ran to its end.
+ * The result of an external program.
  *
- * @param output what it printed, without the last line's end
+ * @param output its standard output and error, without trailing whitespace
  */
 record Program(int exitCode, String output) {
     /**
-     * Runs a program with the Java that runs this build.
+     * Runs a program with {@code JAVA_HOME} set to the Java that runs this build.
      *
-     * @param directory where it runs
+     * @param directory the working directory
      */
     static Program run(Path directory, List<String> command) throws IOException, InterruptedException {
         ProcessBuilder builder =

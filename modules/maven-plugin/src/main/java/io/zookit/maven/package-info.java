@@ -1,4 +1,4 @@
-/** Makes a distribution with a choice of plugins in a Maven build: one goal, {@code assemble}. */
+/** The Maven goal {@code assemble}, which builds a distribution with a chosen set of plugins. */
 @NullMarked
 package io.zookit.maven;
 
