@@ -1,4 +1,4 @@
-/** A seeded cluster in one thread: clock, network, disks, clients and checkers. */
+/** Deterministic, single-threaded simulation of a cluster, with its clocks, network, disks, clients and checkers. */
 module io.zookit.simulator {
     requires transitive io.zookit.model;
     requires io.zookit.client;
@@ -13,7 +13,7 @@ module io.zookit.simulator {
     requires io.zookit.disk;
     requires io.zookit.tck;
     requires static org.jspecify;
-    // The tests compile storages with mistakes.
+    // The tests compile mutated storages.
     requires static java.compiler;
 
     exports io.zookit.simulator;

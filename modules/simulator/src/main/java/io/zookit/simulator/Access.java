@@ -13,9 +13,12 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/** Who may do what: every client has an identity of its own, told by its address, and a znode may belong to one of them. */
+/**
+ * The simulation's authentication scheme. Each client has an identity derived from its address, and a znode's ACL can
+ * restrict it to one client.
+ */
 final class Access implements AuthScheme, IdentityGrant {
-    /** The client that may change the members. */
+    /** The number of the client that may reconfigure the ensemble. */
     static final int OPERATOR = 100;
 
     private static final String SCHEME = "client";
@@ -24,7 +27,7 @@ final class Access implements AuthScheme, IdentityGrant {
         return new Id(SCHEME, String.valueOf(client));
     }
 
-    /** Where a client connects from. */
+    /** Returns the source address of a client. */
     static InetSocketAddress address(int client) {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) client}), client + 1);
@@ -33,7 +36,7 @@ final class Access implements AuthScheme, IdentityGrant {
         }
     }
 
-    /** The list of a znode that only one client may read and change; a negative number stands for every client. */
+    /** Returns an ACL that allows only the given client, or every client if the number is negative. */
     static List<Acl> of(int client) {
         return client < 0 ? Acl.OPEN_UNSAFE : List.of(new Acl(Permissions.ALL, identity(client)));
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a client says and hears on one connection, in the bytes of the client protocol. */
+/** Encodes requests and decodes responses for one client connection, using the ZooKeeper client protocol. */
 final class ClientCodec {
     private static final int LENGTH_BYTES = 4;
     private static final int EPHEMERAL = 1;
@@ -116,9 +116,9 @@ final class ClientCodec {
         writer.writeInt(-1);
     }
 
-    // ---- answers
+    // ---- responses
 
-    /** Takes what a server sends, and gives on what that completes. */
+    /** Consumes bytes from the server and passes on each complete frame. */
     void replies(ByteBuffer bytes, Consumer<ClientFrame> taker) {
         byte[] more = new byte[bytes.remaining()];
         bytes.get(more);
@@ -177,7 +177,7 @@ final class ClientCodec {
         return new ClientFrame.Reply(xid, zxid, ErrorCode.OK, null, null);
     }
 
-    /** The first error of its parts: when one fails, all have an error, and those before it the code of success. */
+    /** Returns the first error in a multi response. If an operation fails, those before it carry the success code. */
     private static ErrorCode errorOfMulti(JuteReader reader) {
         int type = reader.readInt();
         boolean last = reader.readBoolean();

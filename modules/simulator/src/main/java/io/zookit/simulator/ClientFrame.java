@@ -5,23 +5,23 @@ import io.zookit.model.Stat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What goes between a simulated client and its server. */
+/** A message between a simulated client and its server. */
 sealed interface ClientFrame {
-    /** Client: begin a session (id 0) or go on with one. */
+    /** From the client: creates a session (id 0) or resumes one. */
     record Connect(long sessionId, long lastZxid, int timeoutMillis) implements ClientFrame {}
 
-    /** Server: the session is this one; 0 when there is none to go on with. */
+    /** From the server: the session id, or 0 if the session cannot be resumed. */
     record Connected(long sessionId) implements ClientFrame {}
 
-    /** Client: an operation. */
+    /** From the client: a request. */
     record Ask(int xid, ClientOperation operation) implements ClientFrame {}
 
     /**
-     * Server: the answer.
+     * From the server: a response.
      *
-     * @param zxid the transaction of a write, otherwise the last one applied
-     * @param value what was read, {@code null} otherwise
-     * @param stat the facts of what was changed or read
+     * @param zxid the zxid of a write, otherwise the last applied zxid
+     * @param value the data that was read, otherwise {@code null}
+     * @param stat the stat of the znode that was changed or read
      */
     record Reply(
             int xid,
@@ -30,21 +30,21 @@ sealed interface ClientFrame {
             @Nullable String value,
             @Nullable Stat stat) implements ClientFrame {}
 
-    /** Server: a watch has fired. */
+    /** From the server: a watch event. */
     record Event(String path) implements ClientFrame {}
 
     /**
-     * Client, first thing on a new connection: these watches are open.
+     * From the client, first on a new connection: restores its watches.
      *
-     * @param lastZxid the newest transaction it has seen
-     * @param data watches of znodes that were there
-     * @param exists watches of paths where nothing was
+     * @param lastZxid the newest zxid that the client has seen
+     * @param data the watches on existing znodes
+     * @param exists the watches on nonexistent znodes
      */
     record Rewatch(long lastZxid, List<String> data, List<String> exists) implements ClientFrame {}
 
-    /** Either: bytes of the protocol, of a client that speaks it itself. */
+    /** In either direction: raw protocol bytes, for a client that does its own encoding. */
     record Raw(byte[] bytes) implements ClientFrame {}
 
-    /** Client: still here; the server answers with the same. */
+    /** A ping from the client, or the server's response to it. */
     record Ping() implements ClientFrame {}
 }

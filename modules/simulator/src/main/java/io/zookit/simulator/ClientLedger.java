@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What all clients together asked and heard. I20: the zxids of answers agree with the clock, told at once; and the histories of single
- * znodes are linearizable, told at the end.
+ * Records the requests and responses of all clients and checks I20. Response zxids are checked immediately against
+ * real-time order, and the history of each znode is checked for linearizability at the end.
  */
 final class ClientLedger {
     private static final int CONFIGURATIONS_MAX = 50_000;
@@ -24,12 +24,12 @@ final class ClientLedger {
     private long answered;
     private long undecided;
 
-    /** Below this zxid no operation that begins now may be placed. */
+    /** Returns the lower bound for the zxid of an operation that starts now. */
     long floor() {
         return greatestAnsweredZxid;
     }
 
-    /** A write was answered. */
+    /** Records the response to a write. */
     void wrote(long client, long zxid, long floor) {
         answered++;
         if (zxid <= floor) {
@@ -41,7 +41,7 @@ final class ClientLedger {
         greatestAnsweredZxid = Math.max(greatestAnsweredZxid, zxid);
     }
 
-    /** A read that follows a sync was answered. */
+    /** Records the response to a read that follows a sync. */
     void readLatest(long client, long zxid, long floor) {
         answered++;
         if (zxid < floor) {
@@ -56,7 +56,7 @@ final class ClientLedger {
         histories.computeIfAbsent(path, key -> new ArrayList<>()).add(operation);
     }
 
-    /** Holds every znode's history against the model of a znode. */
+    /** Checks the history of every znode against the znode model. */
     void checkHistories() {
         LinearizabilityChecker checker = new LinearizabilityChecker(CONFIGURATIONS_MAX);
         ZnodeModel model = new ZnodeModel();
@@ -69,12 +69,12 @@ final class ClientLedger {
         }
     }
 
-    /** How many operations were answered. */
+    /** Returns the number of operations that received a response. */
     long answered() {
         return answered;
     }
 
-    /** How many histories were too tangled to decide. */
+    /** Returns the number of histories that exceeded the checker's search limit. */
     long undecided() {
         return undecided;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The server's end of a client's connection: to the pipeline it is one that brings and takes bytes. */
+/** The server end of a simulated client connection, which the pipeline uses as an ordinary byte connection. */
 final class ClientLink implements Endpoint<ClientFrame>, Connection {
     private static final InetSocketAddress SERVER = InetSocketAddress.createUnresolved("server", 2181);
 
@@ -28,7 +28,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     private boolean reads = true;
     private boolean closing;
     private boolean closed;
-    /** What the client has not taken; it takes everything at once, or never anything. */
+    /** The bytes that the client has not read. A client reads either everything immediately or nothing. */
     private long unreadBytes;
 
     ClientLink(
@@ -86,13 +86,13 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         }
     }
 
-    /** The process is gone. */
+    /** Called when the server process dies. */
     void die(boolean powerIsLost, Chance chance) {
         closing = true;
         line.die(false, powerIsLost, chance);
     }
 
-    // ---- what the pipeline does with it
+    // ---- called by the pipeline
 
     @Override
     public PeerFacts peer() {

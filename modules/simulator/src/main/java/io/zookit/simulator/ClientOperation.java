@@ -3,57 +3,57 @@ package io.zookit.simulator;
 import io.zookit.model.OpCode;
 import java.util.List;
 
-/** What a simulated client can ask: the client protocol, reduced to what the rules are about. */
+/** A request of a simulated client. These are the parts of the client protocol that the invariants cover. */
 sealed interface ClientOperation {
-    /** A new znode; the server completes the path of a sequential one. */
+    /** Creates a znode. The server appends the suffix of a sequential one. */
     record Create(String path, String value, boolean ephemeral, boolean sequential) implements ClientOperation {}
 
-    /** New data, if the version is this one; -1 takes any. */
+    /** Sets the data if the version matches; -1 matches any version. */
     record SetData(String path, String value, int version) implements ClientOperation {}
 
-    /** The end of a znode, if the version is this one; -1 takes any. */
+    /** Deletes a znode if the version matches; -1 matches any version. */
     record Delete(String path, int version) implements ClientOperation {}
 
-    /** Who may read and change a znode: one client, or every client when the number is negative. */
+    /** Restricts a znode to one client, or opens it to all clients if the number is negative. */
     record SetAcl(String path, int client) implements ClientOperation {}
 
-    /** Several writes, all or nothing. */
+    /** Executes several writes atomically. */
     record Multi(List<ClientOperation> parts) implements ClientOperation {}
 
-    /** What is at a path, and whether to tell of the next change. */
+    /** Reads a znode and optionally sets a watch. */
     record Read(String path, boolean watch) implements ClientOperation {}
 
-    /** Whether there is a znode, and what is known of it; tells of its next change, also where there is none. */
+    /** Reads the stat of a znode and sets a watch, even if the znode does not exist. */
     record Exists(String path) implements ClientOperation {}
 
-    /** What is at many paths, in one long answer. */
+    /** Reads many znodes in one large response. */
     record ReadAll(List<String> paths) implements ClientOperation {}
 
-    /** What follows sees everything that was done before this. */
+    /** Makes later reads see all writes that completed before it. */
     record Sync() implements ClientOperation {}
 
-    /** Other members, by their text. */
+    /** Replaces the ensemble members with those in the given configuration text. */
     record Reconfigure(String members) implements ClientOperation {}
 
-    /** The end of the session. */
+    /** Closes the session. */
     record CloseSession() implements ClientOperation {}
 
-    /** The znode that it is about; empty for none, or for several. */
+    /** Returns the path of the target znode; empty if there is none or there are several. */
     default String path() {
         return "";
     }
 
-    /** Whether it goes through the log. */
+    /** Returns whether the operation is written to the log. */
     default boolean isWrite() {
         return !isRead() && !(this instanceof Sync);
     }
 
-    /** Whether it tells of a znode. */
+    /** Returns whether the operation reads a znode. */
     default boolean isRead() {
         return this instanceof Read || this instanceof Exists || this instanceof ReadAll;
     }
 
-    /** The number under which it is forwarded. */
+    /** Returns the opcode with which the operation is forwarded. */
     default int opCode() {
         return operationCode().code();
     }

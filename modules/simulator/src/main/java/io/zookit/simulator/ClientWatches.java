@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The watches one client has open. I18: an event comes before the answer that shows the change, once, and a client that takes its
- * watches along to another server misses nothing.
+ * The active watches of one client. Checks I18: an event arrives exactly once, before any response that shows the
+ * change, and a client that restores its watches on another server misses nothing.
  */
 final class ClientWatches {
     private final Map<String, Open> open = new TreeMap<>();
 
     /**
-     * A watch.
+     * An active watch.
      *
-     * @param sinceZxid changes after this one fire it
-     * @param existed whether there was a znode
-     * @param certain whether every change after {@code sinceZxid} has to fire it
+     * @param sinceZxid changes after this zxid fire the watch
+     * @param existed whether the znode existed
+     * @param certain whether every change after {@code sinceZxid} must fire the watch
      */
     private record Open(long sinceZxid, boolean existed, boolean certain) {}
 
@@ -38,7 +38,7 @@ final class ClientWatches {
         }
     }
 
-    /** An answer shows the state after a transaction. */
+    /** Checks that no event is overdue when a response shows the state at the given zxid. */
     void shown(long client, ReferenceTree reference, long zxid) {
         for (Map.Entry<String, Open> entry : open.entrySet()) {
             Open watch = entry.getValue();
@@ -53,7 +53,10 @@ final class ClientWatches {
         }
     }
 
-    /** The watches go along to another connection: one of nothing may miss what came and went meanwhile. */
+    /**
+     * Returns the request that restores the watches on a new connection. A watch on a nonexistent znode may miss one
+     * that was created and deleted in between.
+     */
     ClientFrame.Rewatch bringAlong(long lastZxid) {
         List<String> data = new ArrayList<>();
         List<String> exists = new ArrayList<>();
@@ -64,7 +67,7 @@ final class ClientWatches {
         return new ClientFrame.Rewatch(lastZxid, List.copyOf(data), List.copyOf(exists));
     }
 
-    /** The session is over, and its watches with it. */
+    /** Discards all watches at the end of the session. */
     void clear() {
         open.clear();
     }

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What if the power went right now? Copies of disks crash and recover beside the run, which goes on. One server: it starts again (L7),
- * with all it has reported as durable (I8, I22). All servers: whichever of them come back, one that enough of them would elect has
- * everything that ever counted (I11).
+ * Simulates power loss on copies of the disks, without affecting the run. After one server crashes, it must restart
+ * (L7) with everything that it reported as durable (I8, I22). After all servers crash, any server that a quorum could
+ * elect must have every committed transaction (I11).
  */
 final class CrashForks {
     private static final int ALL_EVERY = 8;
@@ -72,7 +72,7 @@ final class CrashForks {
         return left;
     }
 
-    /** What if all power went now? */
+    /** Simulates power loss on all servers. */
     void all() {
         Map<Long, KeptData> voters = new TreeMap<>();
         for (SimulatedServer server : world.servers) {
@@ -93,8 +93,9 @@ final class CrashForks {
     }
 
     /**
-     * Those that have no more than it has must not be enough: by the members it goes by, and those it has heard of. A server that goes by newer
-     * members says so in its votes, and is refused by a leader with older ones.
+     * Checks that the voters that are not ahead of the candidate do not form a quorum of its current and proposed
+     * memberships. A server with a newer membership reports it in its votes, and a leader with an older one rejects
+     * that server.
      */
     private void mustNotBeElected(long id, KeptData candidate, Map<Long, KeptData> voters, StoredTxn missing) {
         StoredMembership.Recovered members = members(candidate);

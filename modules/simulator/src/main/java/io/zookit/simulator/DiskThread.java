@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What the threads do that write to the disk: one piece of work after the other. The storage makes the file calls of a piece at once, and
- * they reach the disk one after the other, each some time after the one before. So the server can die between any two. What the piece has to
- * report is heard after the last of them. It is gone with its process.
+ * Simulates the threads that write to the disk, running one task at a time. A task makes its file calls immediately,
+ * but they reach the disk one by one with delays, so the server can crash between any two. The task's results are
+ * reported after its last call. Queued tasks are lost when the process dies.
  */
 final class DiskThread {
     private static final long STALL_LOOK_MICROS = 10_000;
@@ -37,13 +37,13 @@ final class DiskThread {
         this.owner = owner;
     }
 
-    /** Does some work with the storage when it is its turn. */
+    /** Queues a storage task. */
     void soon(Runnable work) {
         queue.addLast(work);
         next();
     }
 
-    /** Does some work at once, because another thread waits for it. */
+    /** Runs a task immediately, because another thread is waiting for it. */
     void now(Runnable work) {
         run(work);
         if (!busy) {
@@ -61,31 +61,31 @@ final class DiskThread {
         }
     }
 
-    /** What happens from here is the work of this thread, or of another one. What it was before. */
+    /** Sets whether the code that follows runs as the disk thread, and returns the previous value. */
     boolean working(boolean now) {
         boolean before = working;
         working = now;
         return before;
     }
 
-    /** Whether a piece of work is being done right now. */
+    /** Returns whether a task is running. */
     boolean isWorking() {
         return working;
     }
 
-    /** The piece that is being done has something to tell once its calls have reached the disk. */
+    /** Defers an event until the calls of the running task have reached the disk. */
     void report(Runnable event) {
         reports.addLast(event);
     }
 
-    /** From here the disk is fast enough to keep up, also when it has a purge of many small files to do. */
+    /** Makes the disk fast enough to keep up from now on, even while purging many small files. */
     void calm() {
         stalledUntilMicros = 0;
         usualMicros = Math.min(usualMicros, CALM_MICROS_MAX);
         slowest = 2;
     }
 
-    /** From here the disk does nothing for a while. */
+    /** Stalls the disk for the given time. */
     void stall(long micros) {
         stalledUntilMicros = agenda.nowMicros() + micros;
     }

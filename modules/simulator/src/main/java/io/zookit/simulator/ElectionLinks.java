@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The election links of one process: one with each other server, dialed by the greater id, tried again until it is there. */
+/**
+ * The election links of one process, one for each other server. The server with the higher id connects, and retries
+ * until it succeeds.
+ */
 final class ElectionLinks {
     private static final long RETRY_MICROS_MIN = 20_000;
     private static final long RETRY_MICROS_MAX = 300_000;
@@ -46,7 +49,7 @@ final class ElectionLinks {
         @Override
         public void received(ElectionNotification vote) {
             if (process.isDead()) {
-                // It died before it had taken the connection over.
+                // The process died before it accepted the connection.
                 connection.close(dialer);
             }
             process.enter(() -> {
@@ -67,7 +70,10 @@ final class ElectionLinks {
         }
     }
 
-    /** A vote as a server that does not look at what others have takes it while it has a leader: a question, no more. */
+    /**
+     * Converts a vote for a server that ignores the data of others while it has a leader: the vote becomes a plain
+     * query.
+     */
     private ElectionNotification withoutData(ElectionNotification vote) {
         return process.node().state() == PeerState.LOOKING || vote.state() != PeerState.LOOKING
                 ? vote
@@ -82,7 +88,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Sees to a link. */
+    /** Starts connecting to a peer, unless a link exists or is being established. */
     void connect(long peer) {
         if (links.containsKey(peer) || !dialing.add(peer)) {
             return;
@@ -124,7 +130,7 @@ final class ElectionLinks {
         }
     }
 
-    /** A smaller server wants a link: whatever link there was is not there for it any more. */
+    /** Reconnects at the request of a server with a lower id, which no longer has the previous link. */
     private void dialBack(long peer) {
         Link former = links.remove(peer);
         if (former != null) {

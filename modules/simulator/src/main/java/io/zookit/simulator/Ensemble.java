@@ -8,15 +8,21 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Who belongs to the simulated ensemble at first, and the numbers its servers go by: short ticks, so that little time shows much. */
+/**
+ * The initial membership and the timing settings of the simulated ensemble. Ticks are short so that a brief run covers
+ * many timeouts.
+ */
 final class Ensemble {
     static final int TICK_MILLIS = 100;
     static final int INIT_LIMIT_TICKS = 20;
     static final int SYNC_LIMIT_TICKS = 8;
-    /** How long a leader's log may stand still: the sync limit, and a tick and a half until that is noticed. */
+    /** The longest allowed stall of a leader's log: the sync limit plus the time to detect it (1.5 ticks). */
     static final long LOG_IDLE_MILLIS_MAX = TICK_MILLIS * (SYNC_LIMIT_TICKS + 2);
 
-    /** Who looks for long asks seldom: as seldom, in ticks, as with the usual ones, or it would not hear in time that all is well. */
+    /**
+     * A server that stays LOOKING backs off its notifications. The limit is scaled to the short ticks, or the server
+     * would discover the recovery too late.
+     */
     private static final int NOTIFICATION_MILLIS_MIN = 200;
 
     private static final int NOTIFICATION_MILLIS_MAX = 30 * TICK_MILLIS;
@@ -35,9 +41,9 @@ final class Ensemble {
     }
 
     /**
-     * These members.
+     * Creates a membership.
      *
-     * @param voters for each id whether it votes
+     * @param voters whether each server is a voter, by id
      */
     static Membership membership(SortedMap<Long, Boolean> voters) {
         SortedMap<Long, Member> members = new TreeMap<>();

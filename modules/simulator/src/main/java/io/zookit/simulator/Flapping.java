@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A voter that is reached by the others only now and then, and perhaps in one direction, while all others are well: a minority, that
- * should not cost the majority its leader (L4).
+ * Makes the links of one voter fail intermittently, possibly in one direction only, while all other servers are
+ * healthy. This minority must not cause the majority to lose its leader (L4).
  */
 final class Flapping {
     private static final long PAUSE_MICROS_MAX = 700_000;
@@ -19,7 +19,7 @@ final class Flapping {
     private final SimulatedServer victim;
     private boolean stopped;
 
-    /** One of the voters that do not lead. */
+    /** Selects a voter other than the leader. */
     Flapping(World world) {
         this.world = world;
         chance = world.chance.named("flapping");
@@ -61,7 +61,7 @@ final class Flapping {
         }
     }
 
-    /** It is well again. */
+    /** Stops the fault and heals the network. */
     void stop() {
         stopped = true;
         world.network.heal();

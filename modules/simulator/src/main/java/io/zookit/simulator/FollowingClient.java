@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * zxid of another history.
  */
 final class FollowingClient {
-    /** By which the servers know it. */
+    /** The client number that identifies it to the servers. */
     static final int NUMBER = 105;
 
     private static final int PERCENT = 20;
@@ -66,13 +66,13 @@ final class FollowingClient {
         }
     }
 
-    /** It ends, without a word. */
+    /** Disconnects permanently without closing the session. */
     void leave() {
         follows = false;
         hangUp("it leaves");
     }
 
-    /** Whether it has been told of everything. */
+    /** Returns whether the client has received all changes. */
     boolean isDone() {
         return !follows || checker.isComplete();
     }
@@ -84,7 +84,7 @@ final class FollowingClient {
                 + (current == null ? "none" : Long.toHexString(current.zxid())) + (isDone() ? "" : ", not of all");
     }
 
-    /** Follows in a new session what the last one has followed, or begins anew. */
+    /** Opens a new session, and either resumes the previous stream or starts a new one. */
     private void open() {
         ended = false;
         ChangeStream before = stream;
@@ -217,7 +217,7 @@ final class FollowingClient {
         }
     }
 
-    /** The stream does not let its listeners' failures out. */
+    /** Runs a check and preserves its failure, because the stream catches the exceptions of its listeners. */
     private void check(Runnable rule) {
         try {
             rule.run();

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The last thing that may happen to a cluster: all servers are down, more than half of the voters have lost their data, and these start
- * first. They find each other and nothing else. The others come later, and have everything: nothing may be lost then, and before long all
- * have it again (I24, L8).
+ * An optional final scenario. All servers stop, and a majority of the voters lose their data and restart first, seeing
+ * only each other. The servers with data start later. No data may be lost, and all servers must soon have it again
+ * (I24, L8).
  *
- * <p>In some runs clients open sessions at the empty servers meanwhile. That starts a second history, which must give way to the one with data.
+ * <p>In some runs, clients open sessions on the empty servers in the meantime. That starts a second history, which must
+ * yield to the one with data.
  */
 final class MajorityLoss {
     private static final int PERCENT = 25;
@@ -28,7 +29,7 @@ final class MajorityLoss {
     private static final long SESSION_MICROS_MAX = 800_000;
     private static final int SESSION_TIMEOUT_MILLIS = 1_000;
 
-    /** When all have been started, and those that were deaf hear again. */
+    /** The time by which all servers have started and none ignores the others' data any longer. */
     static final long OVER_MICROS = LATER_MICROS_MAX + 2_000_000;
 
     private final World world;
@@ -40,7 +41,7 @@ final class MajorityLoss {
         chance = world.chance.named("majority loss");
     }
 
-    /** Whether this run has one. Members that are others than in the beginning would need other numbers here. */
+    /** Returns whether this run includes the scenario. It does not support reconfigured ensembles. */
     boolean happens() {
         return world.options.voters() >= 3
                 && !world.options.faults().contains(Fault.RECONFIG)
@@ -109,7 +110,7 @@ final class MajorityLoss {
         });
     }
 
-    /** More than half of the voters, never all, and perhaps those without a vote. */
+    /** Selects the servers that lose their data: a majority of the voters, but not all, and possibly observers. */
     private List<SimulatedServer> losers() {
         int voters = world.options.voters();
         List<SimulatedServer> left = new ArrayList<>(world.servers.subList(0, voters));

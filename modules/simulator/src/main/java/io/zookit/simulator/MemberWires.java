@@ -6,7 +6,7 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The links of the member that one process runs: wires of this world. */
+/** The links of one process's ensemble member, implemented on the simulated network. */
 record MemberWires(World world, SimulatedServer server, ElectionLinks elections, QuorumWires quorum)
         implements MemberLinks {
     @Override

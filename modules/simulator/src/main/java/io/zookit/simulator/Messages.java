@@ -9,7 +9,7 @@ import io.zookit.wire.QuorumMessage;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/** Messages as they come out at the other end of a wire: written as bytes and read again. */
+/** Encodes messages and decodes them again, as a real link would. */
 final class Messages {
     private static final int BYTES_MAX = 1 << 20;
 
@@ -32,7 +32,7 @@ final class Messages {
         return Objects.requireNonNull(copy);
     }
 
-    /** What a message is about, for traces: a zxid or an epoch. */
+    /** Returns the zxid or epoch of a message, for traces. */
     static long zxidOf(QuorumMessage message) {
         if (message instanceof QuorumMessage.Proposal proposal) {
             return proposal.zxid();

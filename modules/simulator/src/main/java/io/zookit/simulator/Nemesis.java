@@ -6,7 +6,7 @@ import io.zookit.simulator.world.CrashMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the cluster fail: from time to time one of the faults that the options allow. */
+/** The fault injector. At random intervals it injects one of the faults that the options enable. */
 final class Nemesis {
     private static final long DOWN_MICROS_MAX = 3_000_000;
     private static final long APART_MICROS_MAX = 4_000_000;
@@ -36,7 +36,7 @@ final class Nemesis {
         chance = world.chance.named("nemesis");
         losses = world.chance.named("losses");
         faults = new ArrayList<>(world.options.faults());
-        // What has dice and a pace of its own leaves the others as they were.
+        // These faults have their own random streams and schedules, so that they do not affect the others.
         faults.remove(Fault.RECONFIG);
         faults.remove(Fault.STRANDED_REQUESTS);
         loses = faults.remove(Fault.WIPE) && world.options.voters() >= 3;
@@ -97,8 +97,8 @@ final class Nemesis {
     }
 
     /**
-     * Takes a server's data. Its vote matters most where it was one of the few that had something: so sometimes another one has
-     * been cut off for a while, and is slow to catch up.
+     * Erases a server's data. Its vote matters most if few servers had a transaction, so another server is sometimes
+     * isolated first and made slow to catch up.
      */
     private void wipe(SimulatedServer victim) {
         SimulatedServer behind = losses.of(world.servers);
@@ -125,7 +125,7 @@ final class Nemesis {
         });
     }
 
-    /** An ensemble stands the loss of as many as it can do without; here of one, and not before it has begun. */
+    /** Allows only one server at a time to be without data, and only after the ensemble has started. */
     private boolean mayBeWiped(SimulatedServer victim) {
         return world.options.voters() >= 3
                 && victim.isUp()
@@ -174,7 +174,7 @@ final class Nemesis {
         });
     }
 
-    /** Nothing reaches it from the others any more; they hear that the connections broke, and then nothing either. */
+    /** Isolates the leader. The other servers see their connections to it break. */
     private void cutOffLeader() {
         for (SimulatedServer leader : world.servers) {
             if (leader.leads()) {
@@ -228,7 +228,7 @@ final class Nemesis {
         });
     }
 
-    /** Some servers, with the clients that happen to be there, on one side; the others on the other. */
+    /** Splits the servers and clients randomly into two sides. */
     private void partition(boolean oneWay) {
         int machines = world.options.servers() + world.options.clients();
         boolean[] side = new boolean[machines];
@@ -244,7 +244,7 @@ final class Nemesis {
         }
         boolean cuts = chance.coin();
         world.agenda.in(chance.duration(10_000, 1_000_000, APART_MICROS_MAX), () -> {
-            // A partition may outlast the faults: then it has ended by now, and what breaks now would be a fault more.
+            // If the fault phase has ended, so has this partition, and cutting a connection now would be a new fault.
             if (cuts && !world.healed) {
                 world.network.cutBetween(chance.below(machines), chance.below(machines));
             }
@@ -252,7 +252,7 @@ final class Nemesis {
         });
     }
 
-    /** The end of all faults: what is broken is repaired, what is down starts, what stands still goes on. */
+    /** Ends all faults: repairs the network and disks, starts stopped servers and resumes paused ones. */
     void stop() {
         stopped = true;
         world.healed = true;

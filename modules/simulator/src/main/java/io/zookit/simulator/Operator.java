@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Asks for other members from time to time, at any server that serves: some leave, some come back, some become observers
- * or voters. Now and then several of that at once, as one request may.
+ * Periodically sends reconfiguration requests to any serving server. A request removes or adds members or changes their
+ * roles, sometimes several at once.
  */
 final class Operator {
     private static final long PAUSE_MICROS_MIN = 50_000;
@@ -35,7 +35,7 @@ final class Operator {
         }
     }
 
-    /** The members stay what they are. */
+    /** Stops sending reconfiguration requests. */
     void stop() {
         stopped = true;
     }
@@ -53,7 +53,7 @@ final class Operator {
         connection.send(true, new ClientFrame.Connect(0, 0, TIMEOUT_MILLIS));
     }
 
-    /** One request, with a session of its own. */
+    /** One request, sent in its own session. */
     private final class Request implements Endpoint<ClientFrame> {
         private final Connection<ClientFrame> connection;
         private final String members;
@@ -74,11 +74,11 @@ final class Operator {
 
         @Override
         public void closed() {
-            // Whether the members are others is seen elsewhere.
+            // The outcome of the reconfiguration is checked elsewhere.
         }
     }
 
-    /** One member is another than before, or all are thrown anew. */
+    /** Chooses the next membership, by changing one member or choosing all of them again. */
     private SortedMap<Long, Boolean> wanted() {
         SortedMap<Long, Boolean> voters = new TreeMap<>();
         boolean all = chance.percent(30);

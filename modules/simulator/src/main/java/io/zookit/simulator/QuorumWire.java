@@ -17,8 +17,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a wire between quorum ports. It does what the two threads of a link do: the writer reads from the storage while time passes, and
- * packets wait behind it; the reader gives a leader's snapshot to its taker part by part, and packets wait until that is over.
+ * One end of a simulated link between quorum ports. It models both threads of a real link. The writer reads from
+ * storage over simulated time, while later packets wait. The reader passes a leader's snapshot to its consumer in
+ * parts, and later packets wait until the snapshot is complete.
  */
 final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     private static final int SNAPSHOT_PARTS = 6;
@@ -26,7 +27,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     private static final long READ_MICROS_MAX = 200_000;
     private static final int FEW_PIECES = 12;
 
-    /** What is on a wire: a packet, or a part of the snapshot that follows a SNAP. */
+    /** A packet, or a part of the snapshot that follows a SNAP packet. */
     record Item(@Nullable QuorumMessage message, byte[] part) {}
 
     private final World world;
@@ -92,7 +93,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     @Override
     public void received(Item item) {
         if (process.isDead()) {
-            // It died before it had taken the connection over.
+            // The process died before it accepted the connection.
             connection.close(dialer);
         }
         process.enter(() -> {
@@ -126,7 +127,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         process.enter(this::takeParts);
     }
 
-    /** Gives the taker what has arrived: on a thread of its own, which writes to the disk. */
+    /** Passes the received parts to the snapshot's consumer, on the thread that writes to the disk. */
     private void takeParts() {
         Incoming to = taker;
         Item first = arrived.peekFirst();
@@ -187,7 +188,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         }
     }
 
-    /** A stream that stands still for too long is broken: no other timer watches it meanwhile. */
+    /** Breaks a snapshot stream that stalls for too long. No other timeout applies during the transfer. */
     private void awaitParts(Incoming wanted, long before) {
         world.agenda.in(1_000L * Ensemble.TICK_MILLIS * Ensemble.INIT_LIMIT_TICKS, () -> {
             if (taker == wanted && isUp()) {
@@ -234,7 +235,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         connection.send(dialer, new Item(sent, new byte[0]));
     }
 
-    /** The packets of a long transfer leave at once; what is no packet leaves part by part. */
+    /** Sends the packets of a transfer immediately, and collects raw bytes to be sent in parts. */
     private final class Output extends GatheredBytes {
         @Override
         public void write(QuorumMessage message) {
@@ -245,7 +246,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         }
     }
 
-    /** Much may happen to the storage between two pieces of what is read from it. */
+    /** Continues a transfer. The storage may change between two reads. */
     private void writeOn(Outgoing from) {
         Output out = new Output();
         boolean more = true;
@@ -282,12 +283,12 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         }
     }
 
-    /** A snapshot goes out part by part, so that a connection can break in the middle of it. */
+    /** Sends a snapshot in parts, so that the connection can break during the transfer. */
     private void sendPart(byte[] state, int part, Runnable next) {
         int start = (int) ((long) state.length * (part - 1) / SNAPSHOT_PARTS);
         int end = (int) ((long) state.length * part / SNAPSHOT_PARTS);
         connection.send(dialer, new Item(null, Arrays.copyOfRange(state, start, end)));
-        // Left to itself a connection hardly ever breaks just here, where a learner has half a history.
+        // Random faults rarely break a connection at this point, where the learner has a partial history.
         boolean breaks = !world.healed && world.options.faults().contains(Fault.CUT);
         if (breaks && chance.percent(SNAPSHOT_CUT_PERCENT)) {
             connection.cut(chance);
@@ -299,7 +300,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         }
     }
 
-    /** After a while, if the wire is still there. */
+    /** Runs an action after a delay, if the link is still open. */
     private void later(Runnable sending) {
         world.agenda.in(
                 chance.duration(10, 5_000, READ_MICROS_MAX),
@@ -310,14 +311,14 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
                 }));
     }
 
-    // ---- the end
+    // ---- closing
 
     @Override
     public void closed() {
         process.enter(this::isDown);
     }
 
-    /** One of the two threads cannot go on: that ends the link. */
+    /** Closes the link after a failure of its reader or writer. */
     private void breaks(IOException reason) {
         if (isUp()) {
             world.trace.say("link " + name + " of server " + server.id() + " breaks: " + reason.getMessage());

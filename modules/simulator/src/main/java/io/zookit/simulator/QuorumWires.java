@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The wires of one process with its leader and with its learners. */
+/** The links of one process to its leader and its learners. */
 final class QuorumWires {
     private static final int REFUSED_PERCENT = 4;
 
@@ -32,12 +32,12 @@ final class QuorumWires {
         return wires.get(name);
     }
 
-    /** Whether an end is still one of this process. */
+    /** Returns whether a link end still belongs to this process. */
     boolean has(QuorumWire wire) {
         return wires.get(wire.name()) == wire;
     }
 
-    /** A wire is gone. Whether it was there. */
+    /** Removes a link and returns whether it was present. */
     boolean forget(QuorumWire wire) {
         return wires.remove(wire.name(), wire);
     }
@@ -49,7 +49,7 @@ final class QuorumWires {
             ServerProcess there = other.process();
             boolean open = !world.network.isBlocked(server.machine(), other.machine())
                     && !world.network.isBlocked(other.machine(), server.machine());
-            // It may have been given up meanwhile.
+            // The attempt may have been canceled in the meantime.
             if (process.isDead() || !dialing.contains(name)) {
                 return;
             }
@@ -88,7 +88,7 @@ final class QuorumWires {
         return new QuorumWire(world, server, process, chance, name, peer, connection, dialer);
     }
 
-    /** How many there are that this server has dialed, or that others have. */
+    /** Returns the number of outgoing or incoming links. */
     int count(boolean dialed) {
         int count = 0;
         for (QuorumWire wire : wires.values()) {

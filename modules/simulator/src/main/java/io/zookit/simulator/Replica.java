@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * The pipeline that ships, as one process runs it, with the threads, clients, clock and disk of this world. The checkers hear what it has
- * applied.
+ * Runs the production pipeline in one simulated process, with simulated threads, clients, clock and disk. Reports
+ * applied transactions to the checkers.
  */
 final class Replica {
     private static final ClientAddresses ADDRESSES =
@@ -40,7 +40,7 @@ final class Replica {
     private final SimulatedTransport transport;
     private final Pipeline pipeline;
 
-    /** Logged, and not known to be applied and committed. */
+    /** Transactions that are logged but not yet known to be applied and committed. */
     private final Deque<StoredTxn> unreported = new ArrayDeque<>();
 
     private Role role = Role.LOOKING;
@@ -72,7 +72,7 @@ final class Replica {
                     throw new IllegalStateException("a server in one thread wants another, for " + role);
                 },
                 workers,
-                // Ids must differ between the starts of a server, whatever its clock says.
+                // Session ids must differ across restarts, regardless of the server's clock.
                 new SessionIds(server.id(), server.incarnation() * 100_000L),
                 SessionPasswords.compatible(),
                 new RecoveryProgress(),
@@ -89,7 +89,7 @@ final class Replica {
         }
     }
 
-    /** Dice whose long numbers, which are the salts of the pipeline's hash tables, are others by a salt. */
+    /** Returns a random source whose long values, which salt the pipeline's hash tables, depend on the given salt. */
     private static Random dice(long seed, long salt) {
         return new Random(seed) {
             private static final long serialVersionUID = 1L;
@@ -105,12 +105,12 @@ final class Replica {
         pipeline.start(ADDRESSES);
     }
 
-    /** A client has connected. */
+    /** Accepts a client connection. */
     void accept(int client, io.zookit.simulator.world.Connection<ClientFrame> line) {
         transport.accept(client, line);
     }
 
-    /** The server cannot go on: because of its disk, or by a bug. */
+    /** Handles a fatal server error, caused by either a disk failure or a bug. */
     void failed(String where, Throwable cause) {
         if (cause instanceof Violation violation) {
             throw violation;
@@ -122,9 +122,9 @@ final class Replica {
         }
     }
 
-    // ---- what the member has it do
+    // ---- called for the ensemble member
 
-    /** A transaction goes to the log. */
+    /** Records that a transaction is being appended to the log. */
     void logging(long zxid, byte[] record) {
         if (loggedZxid == newestZxid) {
             waitingForLogSinceMicros = world.agenda.nowMicros();
@@ -133,25 +133,25 @@ final class Replica {
         unreported.addLast(new StoredTxn(zxid, record));
     }
 
-    /** For how long no transaction has become durable though one should, microseconds. */
+    /** Returns how long the log has made no progress despite pending transactions, in microseconds. */
     long logIdleMicros() {
         return loggedZxid == newestZxid ? 0 : world.agenda.nowMicros() - waitingForLogSinceMicros;
     }
 
-    /** Everything up to a transaction is durable. */
+    /** Records that all transactions up to the zxid are durable. */
     void logged(long zxid) {
         loggedZxid = zxid;
         waitingForLogSinceMicros = world.agenda.nowMicros();
     }
 
-    /** The history ends with a transaction now. */
+    /** Records that the history was truncated to the zxid. */
     void cut(long zxid) {
         newestZxid = zxid;
         loggedZxid = zxid;
         unreported.removeIf(txn -> txn.zxid() > zxid);
     }
 
-    /** The state was built anew: after the log was cut, or from a leader's snapshot alone. */
+    /** Records that the state was reloaded, after a log truncation or from a leader's snapshot. */
     void reloaded() {
         KeptData storage = process.storage();
         long snapshotZxid = storage.snapshotZxid();
@@ -167,7 +167,7 @@ final class Replica {
         }
     }
 
-    /** Everything up to a transaction is committed. */
+    /** Records that all transactions up to the zxid are committed. */
     void committed(long zxid) {
         committedZxid = Math.max(committedZxid, zxid);
     }
@@ -176,15 +176,15 @@ final class Replica {
         role = changed;
     }
 
-    // ---- what the world sees
+    // ---- called by the simulation
 
-    /** Something has happened: looks at what came of it. */
+    /** Polls the workers and reports new results after an event. */
     void look() {
         workers.look();
         tellApplied();
     }
 
-    /** Tells the checkers what has been applied. */
+    /** Reports the applied transactions to the checkers. */
     void tellApplied() {
         DataTree tree = pipeline.view().tree();
         long through = Math.min(tree.lastZxid(), committedZxid);
@@ -198,7 +198,7 @@ final class Replica {
         }
     }
 
-    /** The leader has written it down; a transaction without one changes nothing. */
+    /** Returns the digest that the leader recorded. A transaction without a digest does not change the state. */
     private long digestOf(StoredTxn txn) {
         LoggedTxn.Digest recorded = TxnCodec.read(JuteReader.of(txn.record())).digest();
         return recorded == null ? lastDigest : recorded.value();
@@ -212,7 +212,7 @@ final class Replica {
         return role != Role.LOOKING;
     }
 
-    /** What all clients together have left unread, in bytes. */
+    /** Returns the total bytes that clients have not read. */
     long unreadBytes() {
         return transport.unreadBytes();
     }
@@ -221,12 +221,12 @@ final class Replica {
         return pipeline.view();
     }
 
-    /** The newest transaction that was applied and is known to be committed. */
+    /** Returns the newest zxid that is applied and known to be committed. */
     long reportedZxid() {
         return reportedZxid;
     }
 
-    /** The newest transaction that was logged, durable or not. */
+    /** Returns the newest logged zxid, whether or not it is durable. */
     long newestZxid() {
         return newestZxid;
     }

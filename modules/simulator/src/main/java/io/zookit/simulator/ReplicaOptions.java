@@ -10,19 +10,19 @@ import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
 import java.util.Set;
 
-/** The options of a pipeline, small so that few requests reach every limit. */
+/** Pipeline options with small limits, so that a few requests reach each of them. */
 final class ReplicaOptions {
     private static final int REQUESTS = 64;
     private static final int TRANSACTIONS = 32;
     private static final int FRAME_BYTES_MAX = 1 << 20;
-    /** From here long answers wait until clients have read others. */
+    /** Above this amount, large responses wait until clients have read earlier ones. */
     static final int UNREAD_BYTES_MAX = 256 << 10;
 
     private static final int SESSION_MILLIS_MIN = 100;
     private static final int SESSION_MILLIS_MAX = 10_000;
     private static final int HANDSHAKE_MILLIS = 2_000;
     private static final int SNAPSHOTS_RETAINED = 2;
-    /** About ten changes, so that clients also come too late for them. */
+    /** Holds about ten changes, so that clients sometimes resume too late. */
     private static final int CHANGES_BYTES_MAX = 1 << 8;
 
     private static final int SWEEP_MILLIS = 60_000;

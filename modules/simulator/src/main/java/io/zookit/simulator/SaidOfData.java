@@ -3,8 +3,8 @@ package io.zookit.simulator;
 import io.zookit.ensemble.MissingData;
 
 /**
- * What an operator and a server say to each other about missing data. The operator has said that all servers begin with nothing, but does not say
- * so again when one has lost what it had.
+ * The operator's input on missing data. The operator has declared that all servers start empty, but does not repeat
+ * that after a server has lost its data.
  */
 final class SaidOfData implements MissingData {
     private final World world;

@@ -24,8 +24,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a server: the pipeline and the member of the ensemble that ship, with the wires, the disk and the time of this world. It does one
- * thing at a time, as the one thread of a real server would, and nothing while it stands still.
+ * One run of a server: the production pipeline and ensemble member on the simulated network, disk and clock. It handles
+ * one event at a time, and none while it is paused.
  */
 final class ServerProcess implements StorageListener {
     private static final long WAKE_MILLIS_MAX = 40;
@@ -42,9 +42,9 @@ final class ServerProcess implements StorageListener {
     private final EnsembleMember member;
     private final Replica replica;
     private final Deque<Runnable> events = new ArrayDeque<>();
-    /** What the pipeline has asked of the member in its round. */
+    /** The pipeline's requests to the member during the current cycle. */
     private final Deque<Runnable> requests = new ArrayDeque<>();
-    /** Whether member and pipeline tell each other of the end of their rounds, and go on in one thread then. */
+    /** Whether the member and the pipeline signal the end of each cycle, and then continue on the same thread. */
     private final boolean tellsOfRounds;
 
     private @Nullable ZabNode node;
@@ -110,7 +110,10 @@ final class ServerProcess implements StorageListener {
         return new EnsembleMember(settings, parts, new LatestStanding(configured));
     }
 
-    /** Begins. What the start changes in the storage is there at once, as it is before a server says that it runs. */
+    /**
+     * Starts the server. Storage changes during startup take effect immediately, because a real server completes them
+     * before it reports that it is running.
+     */
     void start() {
         enter(() -> {
             try {
@@ -124,7 +127,7 @@ final class ServerProcess implements StorageListener {
         });
     }
 
-    /** The core of its member. */
+    /** Returns the member's ZAB state machine. */
     ZabNode node() {
         return Objects.requireNonNull(node, "the process has started");
     }
@@ -137,23 +140,23 @@ final class ServerProcess implements StorageListener {
         return storage;
     }
 
-    /** The storage for the pipeline and the member. */
+    /** Returns the storage that the pipeline and the member use. */
     Storage plugin() {
         return plugin;
     }
 
-    /** Whether a thread of its storage has work to do. */
+    /** Returns whether a storage thread has pending work. */
     boolean storageThreadWaits() {
         return storageThreads.isWaiting();
     }
 
-    /** The thread does it. */
+    /** Runs the pending work of a storage thread. */
     void stepStorageThread() {
         world.trace(server.id(), "storage thread", 0, 0);
         storageThreads.step();
     }
 
-    /** All calls of a piece of work have reached the disk. */
+    /** Called when all file calls of a task have reached the disk. */
     void settled() {
         server.settle(storage);
     }
@@ -182,26 +185,29 @@ final class ServerProcess implements StorageListener {
         return server.clock().monotonicMillis();
     }
 
-    /** The newest transaction that the core was told is durable. */
+    /** Returns the newest zxid that was reported to the ZAB core as durable. */
     long promisedZxid() {
         return promisedZxid;
     }
 
-    /** The newest one before the group that was written last: of that one the storage may not know whether it was ever durable. */
+    /**
+     * Returns the newest zxid before the last written batch. The storage may not record whether that batch was ever
+     * durable.
+     */
     long settledZxid() {
         return settledZxid;
     }
 
-    /** From now on a loss of power may have taken what is newer. */
+    /** Called when a truncation starts. From now on, power loss may remove the transactions after the zxid. */
     @Override
     public void cutBegins(long zxid) {
         promiseCeiling = zxid;
         promisedZxid = Math.min(promisedZxid, zxid);
-        // The files whose presence showed that the one before them was durable may go first.
+        // The files that prove the durability of their predecessors may be deleted first.
         settledZxid = 0;
     }
 
-    /** Once the disk has done it, what is newer has to be gone. */
+    /** Called after a truncation. Once it has reached the disk, newer transactions must be gone. */
     @Override
     public void cutAfter(long zxid) {
         world.trace(server.id(), "cuts the log", zxid, 0);
@@ -229,7 +235,7 @@ final class ServerProcess implements StorageListener {
         return dead;
     }
 
-    /** Something happens to the process: now, or when it has done what it is at, or when it goes on after a pause. */
+    /** Delivers an event to the process: immediately, after the current event, or at the end of a pause. */
     void enter(Runnable event) {
         if (dead) {
             return;
@@ -240,7 +246,7 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** Something is to be told to the process: what comes from the disk once it is there. */
+    /** Delivers a result to the process. Results of disk tasks wait until their calls have reached the disk. */
     void report(Runnable event) {
         if (disk.isWorking()) {
             disk.report(event);
@@ -257,7 +263,7 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** The pipeline's thread does itself what its round has left to the member, unless the member is at something. */
+    /** Runs the member's pending requests on the pipeline's thread at the end of a cycle, unless the member is busy. */
     void pipelineRoundEnded() {
         while (!requests.isEmpty() && !dead && !ending) {
             Runnable request = requests.removeFirst();
@@ -269,7 +275,7 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** Lets the pipeline go on while the member waits for it. */
+    /** Runs pipeline work while the member waits for it. */
     void whileMemberWaits(Runnable work) {
         boolean before = memberWaits;
         memberWaits = true;
@@ -278,7 +284,7 @@ final class ServerProcess implements StorageListener {
     }
 
     private void drain() {
-        // A piece of work with the disk may have woken the process, which does not wait for the disk by that.
+        // A disk task may have woken the process, but the process's own work must not wait for the disk.
         boolean working = disk.working(false);
         inside = true;
         do {
@@ -292,7 +298,7 @@ final class ServerProcess implements StorageListener {
         if (!dead && !ending) {
             guarded(replica::look);
         } else if (!dead) {
-            // Clients may have had answers before the disk failed.
+            // Clients may have received responses before the disk failed.
             guarded(replica::tellApplied);
         }
         if (!dead && !ending) {
@@ -312,19 +318,19 @@ final class ServerProcess implements StorageListener {
         return !dead && !paused && !ending;
     }
 
-    /** Ends what the core is doing when it waits for something that will not come. */
+    /** Aborts the current work if the process is exiting, because the awaited result will never arrive. */
     void checkGoesOn() {
         if (ending) {
             throw new ProcessEnds();
         }
     }
 
-    /** A thread has waited for one that has failed. */
+    /** Thrown in a thread that was waiting for a failed thread. */
     private static final class ProcessEnds extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Whatever the core or the state throws is a bug, and says so with everything that led to it. */
+    /** Runs an event, and reports any exception from the ZAB core or the state as a bug, with its context. */
     private void guarded(Runnable event) {
         try {
             event.run();
@@ -344,7 +350,7 @@ final class ServerProcess implements StorageListener {
         }
         long now = nowMillis();
         long in = Math.max(0, Math.min(member.nextDeadlineMillis() - now, WAKE_MILLIS_MAX));
-        // The clock of the server and the true one differ by less than this millisecond.
+        // The extra millisecond covers the skew between the server's clock and true time.
         long at = world.agenda.nowMicros() + (in + 1) * 1000;
         if (at < wakeMicros) {
             wakeMicros = at;
@@ -388,13 +394,12 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** It goes on, if it stands still. */
+    /** Resumes the process if it is paused. */
     void resume() {
         if (!dead && paused) {
             paused = false;
             awakeSinceMicros = world.agenda.nowMicros();
-            // It may have stood still between asking for the time and what comes next: then it does not know how late
-            // it is.
+            // The pause may have begun just after the process read the clock, so that it continues with a stale time.
             if (chance.coin()) {
                 events.addFirst(() -> member.tick(nowMillis()));
             }
@@ -402,7 +407,7 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** The end. */
+    /** Terminates the process. */
     void die(boolean powerIsLost) {
         dead = true;
         events.clear();
@@ -412,7 +417,7 @@ final class ServerProcess implements StorageListener {
         replica.die(powerIsLost);
     }
 
-    /** The process ends itself, and is started again after a while. */
+    /** Exits the process, which is restarted after a delay. */
     void exit(String reason) {
         world.trace.say("server " + server.id() + " exits: " + reason);
         world.agenda.in(0, () -> {
@@ -423,7 +428,7 @@ final class ServerProcess implements StorageListener {
         });
     }
 
-    /** Everything logged up to a transaction is durable. */
+    /** Records that all transactions up to the zxid are durable. */
     void logged(long zxid) {
         world.trace(server.id(), "appended", zxid, 0);
         settledZxid = promiseCeiling == Long.MAX_VALUE ? promisedZxid : 0;
@@ -432,7 +437,7 @@ final class ServerProcess implements StorageListener {
         server.hasOther();
     }
 
-    /** The log could not be written: the server does nothing more, and ends. */
+    /** Handles a log write failure: the server stops all work and exits. */
     void diskFailed(RuntimeException failure) {
         ending = true;
         world.trace(server.id(), "disk failed", 0, 0);

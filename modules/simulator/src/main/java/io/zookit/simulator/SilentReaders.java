@@ -5,7 +5,10 @@ import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import java.util.Collections;
 
-/** In some runs many clients connect to one server at once, ask for long answers, and read nothing. Each has a session like any other client. */
+/**
+ * In some runs, connects many clients to one server at once. Each opens a normal session, requests large responses and
+ * never reads them.
+ */
 final class SilentReaders {
     private static final int PERCENT = 6;
     private static final int CLIENTS = 12;
@@ -19,7 +22,10 @@ final class SilentReaders {
     private static final String VALUE = "x".repeat(700);
     private static final int PARTS = 60;
 
-    /** What such clients may leave unread beside the bound for all: short answers of each, which are not counted, and the last long one. */
+    /**
+     * The allowance above the global limit on unread bytes: each client's small responses, which are not counted, and
+     * the last large one.
+     */
     static final long BYTES_MAX = (CLIENTS + 2) * (32L << 10);
 
     private final World world;
@@ -32,7 +38,7 @@ final class SilentReaders {
         chance = world.chance.named("silent readers");
     }
 
-    /** Whether a client takes what it is sent. */
+    /** Returns whether a client reads its responses. */
     static boolean reads(int client) {
         return client < FIRST;
     }
@@ -69,7 +75,7 @@ final class SilentReaders {
         }
     }
 
-    /** The end that reads nothing. */
+    /** A client endpoint that never reads. */
     private static final class Deaf implements Endpoint<ClientFrame> {
         @Override
         public void received(ClientFrame frame) {
@@ -78,7 +84,7 @@ final class SilentReaders {
 
         @Override
         public void closed() {
-            // The server has lost patience.
+            // The server has timed out the client.
         }
     }
 }

@@ -59,11 +59,11 @@ final class SimulatedClient {
     private boolean gone;
 
     /**
-     * An operation on its way.
+     * An outstanding operation.
      *
-     * @param begin when it was asked, or of a read after a sync: when the sync was
-     * @param floor the newest zxid that any client had been told by then
-     * @param latest whether it is a read that has to see the latest state
+     * @param begin the time of the request or, for a read after a sync, of the sync
+     * @param floor the newest zxid that any client had received by then
+     * @param latest whether it is a read that must see the latest state
      */
     private record Asked(int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
 
@@ -73,7 +73,7 @@ final class SimulatedClient {
         this.ledger = ledger;
         machine = world.options.servers() + number;
         chance = world.chance.named("client " + number);
-        // Only at a leader that is none any more it makes a difference to write nothing at all.
+        // A read-only client behaves differently only on a deposed leader.
         boolean readsOnly = number == 1 && world.options.faults().contains(Fault.OLD_LEADER);
         workload = new Workload(number, readsOnly, world.chance.named("workload " + number));
         timeoutMillis = (int) chance.between(500, 2_000);
@@ -116,18 +116,18 @@ final class SimulatedClient {
         world.agenda.in(chance.between(0, 200_000), this::act);
     }
 
-    /** No more new operations: what is on its way is waited for. */
+    /** Stops issuing operations. Outstanding ones still complete. */
     void retire() {
         retired = true;
     }
 
-    /** It ends, without a word. */
+    /** Disconnects permanently without closing the session. */
     void leave() {
         gone = true;
         hangUp();
     }
 
-    /** Whether everything asked was answered or given up. */
+    /** Returns whether every request has completed or been abandoned. */
     boolean isDone() {
         return asked.isEmpty();
     }
@@ -216,7 +216,7 @@ final class SimulatedClient {
         });
     }
 
-    /** Breaks its connection. */
+    /** Closes the connection. */
     void hangUp() {
         Line current = line;
         if (current != null) {
@@ -266,7 +266,7 @@ final class SimulatedClient {
         return machine;
     }
 
-    /** What was on its way has no known outcome. */
+    /** Handles connection loss. The outcome of outstanding operations is unknown. */
     private void lost() {
         line = null;
         order.disconnected(asked.stream().map(Asked::operation).toList());
@@ -376,7 +376,7 @@ final class SimulatedClient {
         }
     }
 
-    /** Whether it was rightly allowed, or rightly denied, what it asked for. */
+    /** Checks that the operation was correctly allowed or denied. */
     private void checkAccess(ClientOperation operation, ClientFrame.Reply reply) {
         boolean denied = reply.error() == ErrorCode.NO_AUTH;
         int permission = operation instanceof ClientOperation.Read
@@ -415,7 +415,7 @@ final class SimulatedClient {
                     "client " + number + " reads " + reply.value() + " " + stat + " at " + path + " after 0x"
                             + Long.toHexString(reply.zxid()) + ", where there is " + expected);
         }
-        // Where there is no znode, only the question whether there is one leaves a watch.
+        // On a nonexistent znode, only an exists request sets a watch.
         if (!hasValue || (expected != null && ((ClientOperation.Read) operation).watch())) {
             watches.set(path, reply.zxid(), expected != null);
         }
@@ -435,7 +435,7 @@ final class SimulatedClient {
         }
     }
 
-    /** The numbers of what it waits for, for messages. */
+    /** Returns the xids of the outstanding requests, for failure messages. */
     List<Integer> outstanding() {
         return asked.stream().map(Asked::xid).toList();
     }

@@ -18,7 +18,7 @@ import io.zookit.wire.TxnCodec;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The member of one process as its pipeline sees it; the world and its checkers hear what the pipeline says to it. */
+/** The ensemble member as seen by the pipeline. Reports the pipeline's calls to the trace and the checkers. */
 final class SimulatedConsensus implements EnsembleConsensus {
     private final World world;
     private final SimulatedServer server;

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Set;
 
-/** The names of this world, as one server knows them: every machine is called by its server's id. */
+/** Simulated name resolution for one server. Each machine is named after its server id. */
 record SimulatedHosts(long here) implements Hosts {
     private static final String NAME = "machine";
 

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A machine: its disk and clock outlive the processes that run on it, one at a time. */
+/** A simulated machine. It runs one server process at a time, and its disk and clock outlive each process. */
 final class SimulatedServer implements ServerView {
     private static final long SKEW_PPM_MAX = 500;
     private static final Set<String> PLAIN_FILES = Set.of("acceptedEpoch", "currentEpoch");
@@ -52,7 +52,7 @@ final class SimulatedServer implements ServerView {
     private final SaidOfData missingData;
     private boolean deaf;
 
-    /** What it had when it lost its data, until it has everything again. */
+    /** The data that the server had before it was wiped. Kept until the server has caught up. */
     private @Nullable KeptData lost;
 
     SimulatedServer(World world, long id) {
@@ -72,7 +72,7 @@ final class SimulatedServer implements ServerView {
                 chance.between(-OFFSET_MILLIS_MAX, OFFSET_MILLIS_MAX));
     }
 
-    /** Its place in the network. */
+    /** Returns the machine's index in the network. */
     int machine() {
         return (int) id - 1;
     }
@@ -85,7 +85,7 @@ final class SimulatedServer implements ServerView {
         return disk;
     }
 
-    /** The process that runs, {@code null} while the server is down. */
+    /** Returns the running process, or {@code null} while the server is down. */
     @Nullable
     ServerProcess process() {
         return process;
@@ -95,7 +95,7 @@ final class SimulatedServer implements ServerView {
         return process != null;
     }
 
-    /** Starts a process on what is on the disk. */
+    /** Starts a process from the data on the disk. */
     void start() {
         if (process != null) {
             return;
@@ -115,7 +115,7 @@ final class SimulatedServer implements ServerView {
         startTwice();
     }
 
-    /** Another process is started in the directory that is in use, and another one after that: both are refused. */
+    /** Checks that two further attempts to open the directory in use are both rejected. */
     private void startTwice() {
         for (int i = 0; i < 2; i++) {
             try (Storage second = newStorage(disk, new Chance(incarnation), new SteppedThreads())) {
@@ -131,7 +131,10 @@ final class SimulatedServer implements ServerView {
         return world.storages.create(storageId, on, new StorageClock(clock, storagePace), dice.random(), threads);
     }
 
-    /** The clock of a storage. It may be fast: then a file of the log lasts as long as one does that is a thousand times larger. */
+    /**
+     * The storage's clock. It may run fast, so that a small log file appears to last as long as one a thousand times
+     * larger.
+     */
     private record StorageClock(SkewedClock clock, int pace) implements ServerClock {
         @Override
         public long wallMillis() {
@@ -151,14 +154,17 @@ final class SimulatedServer implements ServerView {
         return storage;
     }
 
-    /** Some servers have a directory that Apache's server has used. */
+    /**
+     * On some servers, emulates a directory that Apache ZooKeeper has used, which keeps its old log after a snapshot
+     * transfer.
+     */
     void leavesOlderLogs(WitnessedStorage storage) {
         if (keepsOlderLog) {
             storage.keepOlderLog();
         }
     }
 
-    /** All calls that the storage has made have reached the disk: how much would a loss of power leave? */
+    /** Determines how much data would survive power loss, once all storage calls have reached the disk. */
     void settle(KeptData data) {
         data.durable(
                 disk.isForced()
@@ -167,7 +173,7 @@ final class SimulatedServer implements ServerView {
                                 .lastZxid());
     }
 
-    /** Whether a storage has failed because its disk has. */
+    /** Returns whether a storage failure was caused by a disk failure. */
     static boolean isOfDisk(Throwable failure) {
         Throwable cause = failure;
         while (cause != null && !(cause instanceof IOException)) {
@@ -176,7 +182,7 @@ final class SimulatedServer implements ServerView {
         return failure instanceof StorageException && cause != null;
     }
 
-    /** A process, {@code null} when the disk does not let it start just now. */
+    /** Creates a process, or returns {@code null} if a disk failure currently prevents startup. */
     private @Nullable ServerProcess open() {
         try {
             return new ServerProcess(world, this, chance.named("process " + incarnation));
@@ -189,7 +195,7 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** The power goes, or the process alone when the mode keeps everything. */
+    /** Crashes the machine, or only the process if the mode keeps all data. */
     void crash(CrashMode mode) {
         ServerProcess dying = process;
         if (dying == null) {
@@ -203,12 +209,12 @@ final class SimulatedServer implements ServerView {
         hasOther();
     }
 
-    /** What it has is not what it had: while it has lost data, that is worth a look. */
+    /** Called when the stored data changes. Triggers a crash check if the server is recovering from data loss. */
     void hasOther() {
         world.forksNow |= lost != null;
     }
 
-    /** While it is down, everything is taken from its disk. */
+    /** Erases the disk of a stopped server. */
     void wipe() {
         world.trace(id, "wiped", 0, 0);
         lost = storage();
@@ -219,7 +225,10 @@ final class SimulatedServer implements ServerView {
         world.checkers.tell(checker -> checker.wiped(this));
     }
 
-    /** A synchronisation begins that gives it everything again: few are interrupted by chance, and half of one is what matters. */
+    /**
+     * Called when a synchronization starts. Sometimes interrupts that of a wiped server, because partial
+     * synchronization is the critical case and random faults rarely cause it.
+     */
     void synchronisationBegins() {
         if (!world.healed && lost != null && interruptions.percent(INTERRUPTED_PERCENT)) {
             int begun = incarnation;
@@ -232,17 +241,17 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** It has served and its disk says that it has everything. */
+    /** Records that the server has served and is durably marked as synchronized. */
     void servesWithEverything() {
         lost = null;
     }
 
-    /** Whether it has begun with nothing, and has not been given everything since. */
+    /** Returns whether the server was wiped and has not been fully synchronized since. */
     boolean hasLostData() {
         return lost != null;
     }
 
-    /** Whether it is like a server that does not make way for one with data while it has a leader. */
+    /** Returns whether the server ignores peers with data while it has a leader. */
     boolean isDeaf() {
         return deaf;
     }
@@ -251,14 +260,15 @@ final class SimulatedServer implements ServerView {
         this.deaf = deaf;
     }
 
-    /** What its operator and its member say to each other. */
+    /** Returns the operator's input on missing data. */
     MissingData missingData() {
         return missingData;
     }
 
     /**
-     * Whether its vote says that it holds what was committed. One that was wiped holds nothing, also after it has begun an epoch with another server
-     * that has nothing: such a leader makes way when it hears of one with data.
+     * Returns whether the server's vote claims that it holds the committed data. A wiped server makes no such claim,
+     * even after starting an epoch with another empty server: that leader steps down when it discovers a server with
+     * data.
      */
     boolean votesWith(KeptData left) {
         return !wiped || !(left.lastZxid() == 0 || left.isUnsynced());
@@ -270,7 +280,7 @@ final class SimulatedServer implements ServerView {
         return before != null && before.isDurable(txn.zxid()) && before.holds(txn);
     }
 
-    /** What a start would find on a disk, seen by eyes that make no mistakes. */
+    /** Returns the data that startup would recover from a disk, using an unmutated storage implementation. */
     private KeptData recovered(SimulatedDisk after, String who) {
         try {
             KeptData data = read(world.soundStorages, after);
@@ -288,12 +298,12 @@ final class SimulatedServer implements ServerView {
         return KeptData.afterStart(storage);
     }
 
-    /** What a start would find if the power went right now; nothing changes. */
+    /** Returns the data that startup would recover after a power loss now. Has no side effects. */
     KeptData afterCrash(CrashMode mode, Chance dice) {
         return recovered(mode.leaves(disk, dice), "after a loss of power server " + id);
     }
 
-    /** One byte of one file changes while the power is off: what would a start find? Nothing changes really. */
+    /** Corrupts one byte on a crashed copy of the disk, and checks what startup would recover. */
     void damage(CrashMode mode, Chance dice) {
         SimulatedDisk left = mode.leaves(disk, dice);
         List<Path> files = left.files();
@@ -302,7 +312,7 @@ final class SimulatedServer implements ServerView {
         }
         Path file = dice.of(files);
         int length = left.content(file).length;
-        // Apache's files of the epochs hold a number and nothing that could tell whether it is the right one.
+        // Apache ZooKeeper's epoch files hold only a number, with no checksum.
         if (length > 0 && !PLAIN_FILES.contains(String.valueOf(file.getFileName()))) {
             SimulatedDisk flipped = left.afterKill();
             flipped.flip(file, dice.below(length));
@@ -349,7 +359,7 @@ final class SimulatedServer implements ServerView {
         return running != null && running.replica().role() == Role.LEADING;
     }
 
-    /** Whether it votes, by what is committed. */
+    /** Returns whether the server is a voter in the committed membership. */
     boolean isVoter() {
         return world.checkers.members().now().isVoter(id);
     }
@@ -372,7 +382,7 @@ final class SimulatedServer implements ServerView {
     public Epochs durableEpochs() {
         Epochs least = afterCrash(CrashMode.LOSES_ALL, chance).epochs();
         if (disk.isForced()) {
-            // Any other loss of power leaves the same.
+            // Every other power loss has the same result.
             return least;
         }
         Epochs torn = afterCrash(CrashMode.ADVERSARIAL, new Chance(incarnation)).epochs();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The transport of one process: its clients come over the simulated network. */
+/** The transport of one process. Its clients connect over the simulated network. */
 final class SimulatedTransport implements Transport {
     private final ServerProcess process;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
@@ -41,14 +41,14 @@ final class SimulatedTransport implements Transport {
         }
     }
 
-    /** Another thread waits for what is to be done here. */
+    /** Runs all queued tasks, because another thread is waiting for them. */
     void runAll() {
         while (!tasks.isEmpty()) {
             runNext();
         }
     }
 
-    /** What all clients together have not taken. */
+    /** Returns the total bytes that clients have not read. */
     long unreadBytes() {
         long bytes = 0;
         for (ClientLink link : links) {
@@ -57,7 +57,7 @@ final class SimulatedTransport implements Transport {
         return bytes;
     }
 
-    /** A client has connected. */
+    /** Accepts a client connection. */
     void accept(int client, io.zookit.simulator.world.Connection<ClientFrame> line) {
         ConnectionHandler clients = handler;
         if (clients == null) {
@@ -70,7 +70,7 @@ final class SimulatedTransport implements Transport {
         link.open();
     }
 
-    /** The process is gone, and perhaps its machine. */
+    /** Called when the process dies, possibly together with its machine. */
     void die(boolean powerIsLost, Chance chance) {
         for (ClientLink link : List.copyOf(links)) {
             link.die(powerIsLost, chance);

@@ -11,11 +11,14 @@ import io.zookit.simulator.world.Chance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The threads of a server's pipeline as steps of the world: what writes to the disk has its turn there, all else is done between two events. */
+/**
+ * Runs the pipeline's threads as simulation steps. Work that writes to the disk is queued on the disk thread, and all
+ * other work runs between events.
+ */
 final class SimulatedWorkers implements Workers {
     private static final String SNAPSHOT = "snapshot";
     private static final long MICROS_PER_MILLI = 1_000;
-    /** As many events as came together, or as few as a thread may have found that was quick. */
+    /** The largest batch. Some batches are cut short, as they would be for a fast consumer thread. */
     private static final int BATCH_MAX = 64;
 
     private static final int SHORT_BATCH = 8;
@@ -59,12 +62,12 @@ final class SimulatedWorkers implements Workers {
         process.disk().now(() -> readers.forEach(Batches::take));
     }
 
-    /** Something has happened: there may be something in a ring. */
+    /** Polls the ring buffers after an event. */
     void look() {
         readers.forEach(Batches::look);
     }
 
-    /** A job, step by step. */
+    /** Runs a job one step at a time. */
     private final class Steps implements Worker {
         private final Job job;
         private final boolean writes;
@@ -122,7 +125,7 @@ final class SimulatedWorkers implements Workers {
         }
     }
 
-    /** A ring, batch by batch. */
+    /** Consumes a ring buffer one batch at a time. */
     private final class Batches<T> implements RingReader {
         private final RingBuffer<T> ring;
         private final EventPoller<T> poller;
@@ -158,7 +161,7 @@ final class SimulatedWorkers implements Workers {
             runs = false;
         }
 
-        /** Time goes on for those who fill the ring. */
+        /** Resets the count of producer polls, because simulated time has advanced. */
         void progress() {
             taken.looks = 0;
         }
@@ -179,7 +182,7 @@ final class SimulatedWorkers implements Workers {
                 return;
             }
             try {
-                // Half of what a server lacks is what matters: it gets it in small pieces.
+                // Partial catch-up is the critical case, so a server that lost its data gets small batches.
                 boolean isShort = server.hasLostData() || chance.percent(SHORT_BATCH_PERCENT);
                 left = isShort ? 1 + chance.below(SHORT_BATCH) : BATCH_MAX;
                 poller.poll((event, sequence, endOfBatch) -> {
@@ -206,8 +209,9 @@ final class SimulatedWorkers implements Workers {
     }
 
     /**
-     * How far a reader is, as those see it who fill its ring. L9: a thread that looks again and again waits inside the ring, and stands still
-     * for as long as the reader is slow. Who has to wait does something else meanwhile, or says so by {@link #pause}.
+     * A consumer's sequence as seen by the ring buffer's producers. Checks L9: a producer that polls it repeatedly is
+     * spinning in the ring buffer, and stalls for as long as the consumer is slow. A waiting thread must do other work
+     * or call {@link #pause}.
      */
     private final class Taken extends Sequence {
         private static final int LOOKS_MAX = 2_000;

@@ -12,17 +12,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a whole cluster in the calling thread, decided by its options alone: first with faults, then without, until everything
- * has come to rest. All rules are checked all the time.
+ * Runs a whole cluster on the calling thread, determined entirely by the options. A phase with faults is followed by a
+ * phase without, which lasts until the cluster is quiescent. All invariants are checked throughout.
  */
 public final class Simulation {
     private static final int FORK_EVERY = 64;
     private static final int FLAPPING_PERCENT = 12;
     private static final long FLAPPING_MICROS = 8_000_000;
-    /** Until a quorum that is connected must serve (L1): both limits for each of three attempts, and broken links noticed. */
+    /**
+     * The time within which a connected quorum must serve (L1): the init and sync limits for each of three attempts,
+     * plus the time to detect broken links.
+     */
     private static final long SERVING_MICROS_MAX =
             4_000L * Ensemble.TICK_MILLIS * (Ensemble.INIT_LIMIT_TICKS + Ensemble.SYNC_LIMIT_TICKS);
-    /** Until all servers agree and every request is answered or its connection closed (L2, L5). */
+    /**
+     * The time within which all servers must agree, and every request must complete or lose its connection (L2, L5).
+     */
     private static final long REST_MICROS_MAX = SERVING_MICROS_MAX;
 
     private static final long SETTLING_MICROS = 1_000_000;
@@ -58,18 +63,18 @@ public final class Simulation {
     }
 
     /**
-     * Runs.
+     * Runs a simulation.
      *
-     * @throws SimulationFailure when a rule is broken
+     * @throws SimulationFailure if an invariant is violated
      */
     public static SimulationResult run(SimulationOptions options) {
         return new Simulation(options, null).run();
     }
 
     /**
-     * Runs, and tells what happens, a line for each thing.
+     * Runs a simulation and passes one trace line per event to the listener.
      *
-     * @throws SimulationFailure when a rule is broken
+     * @throws SimulationFailure if an invariant is violated
      */
     public static SimulationResult run(SimulationOptions options, Consumer<String> listener) {
         return new Simulation(options, listener).run();
@@ -110,7 +115,7 @@ public final class Simulation {
         }
         recipes.afterStep();
         if (majorityLost) {
-            // Another loss of power could leave a quorum without data: there is one already.
+            // A quorum has already lost its data, so a further power loss could leave it with none.
             return;
         }
         if (steps % FORK_EVERY == 0) {
@@ -135,7 +140,7 @@ public final class Simulation {
         }
     }
 
-    /** All is well again; so before long every server serves (L1). */
+    /** Waits until every server serves, which must happen soon after the faults end (L1). */
     private void heal() {
         long until = world.agenda.nowMicros() + SERVING_MICROS_MAX;
         while (!allServe()) {
@@ -149,17 +154,17 @@ public final class Simulation {
         }
     }
 
-    /** In some runs a minority is not so well yet: the others do not care (L4). */
+    /** In some runs, makes a minority flap, which must not affect the other servers (L4). */
     private void flap() {
         if (world.checkers.members().now().voters().size() < 3
                 || !world.chance.named("flaps").percent(FLAPPING_PERCENT)) {
             return;
         }
-        // Who follows a leader that is none any more has noticed by then.
+        // Give the followers of a deposed leader time to detect it.
         runFor(2_000L * Ensemble.TICK_MILLIS * Ensemble.SYNC_LIMIT_TICKS);
         heal();
         if (world.checkers.members().now().voters().size() < 3) {
-            // The last change was decided only now: there is no minority any more.
+            // The last reconfiguration has only now committed, and leaves too few voters for a minority.
             return;
         }
         Flapping flapping = new Flapping(world);
@@ -169,18 +174,17 @@ public final class Simulation {
         heal();
     }
 
-    /** In some runs more is lost in the end than an ensemble can do without, and is there all the same (L8). */
+    /** In some runs, wipes a majority of the voters and checks that the data is recovered nevertheless (L8). */
     private void loseMajority() {
         if (!majorityLoss.happens()) {
             return;
         }
         majorityLost = true;
-        // What clients would write to servers without data is another history, and all other rules are about one.
+        // Writes to servers without data would start a second history, but the other invariants assume a single one.
         clients.forEach(SimulatedClient::leave);
         follower.leave();
-        // A server that has been given everything a moment ago has to note that first: until then it does not vote, and
-        // no server
-        // else has any data.
+        // A server that has just synchronized must first record that. Until then it does not vote, and it may be the
+        // only server with data.
         runFor(SETTLING_MICROS);
         rest();
         majorityLoss.begin();
@@ -213,7 +217,7 @@ public final class Simulation {
                         + members(process.node().standing());
     }
 
-    /** By which members it goes: where no server leads, this and how far each log goes says why. */
+    /** Describes a server's membership. Together with the last zxids, this explains why there is no leader. */
     private static String members(Standing standing) {
         Membership proposed = standing.proposed();
         return " goes by " + text(standing.membership()) + (proposed == null ? "" : " and perhaps " + text(proposed));
@@ -240,8 +244,9 @@ public final class Simulation {
     }
 
     /**
-     * Whether a server has to wait for a later epoch: it has promised one to a server that did not come to lead, and has no vote any more.
-     * For a voter the leader makes way; for any other server it must not, or a removed one could unseat it.
+     * Returns whether a non-voter must wait for a later epoch, because it accepted an epoch from a server that never
+     * became leader. A leader steps down for a voter in this state, but not for other servers, or a removed server
+     * could depose it.
      */
     private boolean isLeftOut(SimulatedServer server) {
         ServerProcess process = server.process();
@@ -255,7 +260,9 @@ public final class Simulation {
                 .allMatch(leader -> leader.storage().epochs().current() < promised);
     }
 
-    /** No client asks for more; so before long everything asked is answered (L5) and all servers have the same state (L2). */
+    /**
+     * Stops new requests, then waits until all requests have completed (L5) and all servers have the same state (L2).
+     */
     private void rest() {
         clients.forEach(SimulatedClient::retire);
         long until = world.agenda.nowMicros() + REST_MICROS_MAX;

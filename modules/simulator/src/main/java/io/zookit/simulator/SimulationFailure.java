@@ -3,7 +3,7 @@ package io.zookit.simulator;
 import io.zookit.simulator.check.Violation;
 import java.util.stream.Collectors;
 
-/** A run broke a rule. The message holds all that is needed to see it again. */
+/** Thrown when a run violates an invariant. The message contains everything needed to reproduce the failure. */
 public final class SimulationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -21,7 +21,10 @@ public final class SimulationFailure extends RuntimeException {
         this.step = step;
     }
 
-    /** A shrunk failure has options of its own, so everything that differs from the seed is named. */
+    /**
+     * Returns the command that reproduces the run. It includes every option that differs from those of the seed,
+     * because shrinking changes them.
+     */
     private static String command(SimulationOptions options) {
         StringBuilder command = new StringBuilder("mvn -q verify -pl modules/simulator -am -Dtest=ReplayTest");
         command.append(" -Dsurefire.failIfNoSpecifiedTests=false -Dzookit.sim.seed=")
@@ -43,12 +46,12 @@ public final class SimulationFailure extends RuntimeException {
         return options;
     }
 
-    /** The rule it broke. */
+    /** Returns the name of the violated invariant. */
     public String rule() {
         return rule;
     }
 
-    /** The step in which it did. */
+    /** Returns the step at which the violation occurred. */
     public long step() {
         return step;
     }

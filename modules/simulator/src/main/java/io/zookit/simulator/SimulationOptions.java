@@ -6,24 +6,24 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a seed stands for. Every seed switches some faults off altogether, so that the bugs that hide behind another fault come to
- * light in the runs without it.
+ * The parameters of a run, derived from a seed. Each seed disables some kinds of fault, which exposes bugs that those
+ * faults would otherwise mask.
  *
- * @param seed the seed of all chance
- * @param voters servers that vote: 1, 3 or 5
- * @param observers servers that do not
- * @param clients clients
- * @param faults the kinds of fault there are
- * @param faultMillis how long it is from one fault to the next, on average
- * @param latency how long messages take
- * @param syncMicros how long the sync of a file usually takes
- * @param logKilobytes how large a file of the log is made
- * @param snapshotTransactions after how many transactions a snapshot is taken
- * @param historyTransactions how many transactions a leader keeps in memory for learners
- * @param logSyncTransactions how many transactions a learner may be sent from the log before a snapshot is thought cheaper
- * @param encoded whether messages go through their bytes on the way
- * @param hashSalt for the hash tables of tree and watches; must not change anything
- * @param steps how many steps with faults, before the world heals
+ * @param seed the seed of all randomness
+ * @param voters the number of voters: 1, 3 or 5
+ * @param observers the number of observers
+ * @param clients the number of clients
+ * @param faults the enabled kinds of fault
+ * @param faultMillis the average interval between faults
+ * @param latency the network latency
+ * @param syncMicros the typical duration of an fsync
+ * @param logKilobytes the size of a log file
+ * @param snapshotTransactions the number of transactions between snapshots
+ * @param historyTransactions the number of transactions that a leader keeps in memory for learners
+ * @param logSyncTransactions the most transactions sent to a learner from the log before a snapshot is preferred
+ * @param encoded whether messages are encoded and decoded in transit
+ * @param hashSalt the salt for the hash tables of the tree and watches, which must not affect the result
+ * @param steps the number of steps in the fault phase
  */
 public record SimulationOptions(
         long seed,
@@ -41,45 +41,48 @@ public record SimulationOptions(
         boolean encoded,
         long hashSalt,
         int steps) {
-    /** What goes wrong. */
+    /** The kinds of fault. */
     public enum Fault {
         /** One server loses power, and comes back later. */
         CRASH,
         /** All servers lose power at once. */
         CRASH_ALL,
-        /** A server dies and leaves its machine running. */
+        /** A server process is killed while its machine stays up. */
         KILL,
-        /** Nothing gets through between two sides. */
+        /** The network is split into two sides. */
         PARTITION,
-        /** Nothing gets through in one direction. */
+        /** The network is blocked in one direction. */
         ONE_WAY,
         /** Connections break. */
         CUT,
         /** A direction becomes slow. */
         SLOW,
-        /** A server stands still for a while. */
+        /** A server process pauses. */
         PAUSE,
-        /** The sync of a file fails. */
+        /** An fsync fails. */
         SYNC_ERROR,
         /** The disk is full. */
         DISK_FULL,
-        /** A clock is set. */
+        /** A wall clock jumps. */
         CLOCK_JUMP,
         /** A client breaks its connection. */
         CLIENT_CUT,
-        /** A disk does nothing for a while. */
+        /** A disk stalls. */
         DISK_STALL,
-        /** A leader is cut off from all other servers, and may hear of it later than they do; its clients still reach it. */
+        /**
+         * The leader is isolated from the other servers and may detect it later than they do. Its clients still reach
+         * it.
+         */
         OLD_LEADER,
         /** Requests of a client are stuck at a learner or in the network while the client moves on; the leader may die meanwhile. */
         STRANDED_REQUESTS,
-        /** A server dies and loses all its data; never two before the first has everything again. */
+        /** A server crashes and loses all its data. No other server is wiped until it has caught up. */
         WIPE,
-        /** The members change. Not together with losses: a single voter must not lose anything. */
+        /** The ensemble is reconfigured. Never combined with data loss, which a single voter cannot survive. */
         RECONFIG
     }
 
-    /** The options of a seed. */
+    /** Derives the options from a seed. */
     public static SimulationOptions of(long seed, int steps) {
         Chance chance = new Chance(seed).named("options");
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
@@ -88,7 +91,7 @@ public record SimulationOptions(
                 faults.add(fault);
             }
         }
-        // Later kinds have dice of their own, so that older seeds stay the stories they were.
+        // These faults use a separate random stream, so that they do not change the other options of a seed.
         Chance later = new Chance(seed).named("later options");
         if (later.percent(40)) {
             faults.add(Fault.DISK_STALL);
@@ -125,32 +128,31 @@ public record SimulationOptions(
                 steps);
     }
 
-    /** In some runs they come so often that the log forgets what a learner is just being sent. */
+    /** In some runs, snapshots are so frequent that the log is purged while it is being sent to a learner. */
     private static int snapshotTransactions(Chance often, int usual) {
         return often.percent(8) ? (int) often.between(5, 15) : usual;
     }
 
-    /** The same with another salt for hash tables. */
+    /** Returns a copy with a different hash salt. */
     public SimulationOptions withHashSalt(long salt) {
         return changed(clients, faults, salt, steps);
     }
 
-    /** The same with other faults. */
+    /** Returns a copy with different faults. */
     public SimulationOptions withFaults(Set<Fault> others) {
         return changed(clients, others, hashSalt, steps);
     }
 
-    /** The same with fewer or more clients. */
+    /** Returns a copy with a different number of clients. */
     public SimulationOptions withClients(int others) {
         return changed(others, faults, hashSalt, steps);
     }
 
-    /** The same with another number of steps. */
+    /** Returns a copy with a different number of steps. */
     public SimulationOptions withSteps(int others) {
         return changed(clients, faults, hashSalt, others);
     }
 
-    /** What the seed has decided stays, but for these. */
     private SimulationOptions changed(int newClients, Set<Fault> newFaults, long newHashSalt, int newSteps) {
         return new SimulationOptions(
                 seed,
@@ -170,7 +172,7 @@ public record SimulationOptions(
                 newSteps);
     }
 
-    /** How many servers there are. */
+    /** Returns the total number of servers. */
     public int servers() {
         return voters + observers;
     }

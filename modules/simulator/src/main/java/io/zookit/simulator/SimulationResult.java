@@ -3,15 +3,15 @@ package io.zookit.simulator;
 import java.util.Map;
 
 /**
- * What a run without a broken rule did.
+ * The statistics of a successful run.
  *
- * @param steps things that happened
- * @param recoveries crashes beside the run that were recovered from and checked
- * @param committed transactions that counted
- * @param answered operations of clients that were answered and checked
- * @param undecidedHistories histories of znodes that were too tangled to be decided
- * @param counts how often each kind of thing happened
- * @param traceHash of everything that happened
+ * @param steps the number of events
+ * @param recoveries the number of crash recoveries checked on disk copies
+ * @param committed the number of committed transactions
+ * @param answered the number of client responses checked
+ * @param undecidedHistories the number of znode histories that exceeded the checker's search limit
+ * @param counts the number of events of each kind
+ * @param traceHash a hash of all events
  */
 public record SimulationResult(
         long steps,

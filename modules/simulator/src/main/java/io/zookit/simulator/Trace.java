@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The story of a run: a hash of everything that happened, and the words for it when there is a listener. */
+/** The event trace of a run. Keeps a hash of all events, and formats them as text if there is a listener. */
 final class Trace {
     private static final long GOLDEN = 0x9e37_79b9_7f4a_7c15L;
 
@@ -17,7 +17,7 @@ final class Trace {
         this.listener = listener;
     }
 
-    /** Something happened to a server or client; what the two numbers are, the word says. */
+    /** Records an event of a server or client. The event name determines the meaning of the two numbers. */
     void add(long timeMicros, long who, String word, long one, long two) {
         counts.merge(word, 1L, Long::sum);
         mix(timeMicros);
@@ -42,7 +42,7 @@ final class Trace {
         }
     }
 
-    /** How often each thing happened. */
+    /** Returns the number of events of each kind. */
     Map<String, Long> counts() {
         return counts;
     }

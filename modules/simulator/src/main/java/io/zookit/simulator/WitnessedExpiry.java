@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.LongConsumer;
 
-/** The expiry that ships, which the checkers hear too: when a leader heard of a session, and when it ends one. */
+/** Wraps the production session expiry, and reports session activity and expirations to the checkers. */
 final class WitnessedExpiry implements SessionExpiry {
     private final World world;
     private final SimulatedServer server;
@@ -44,7 +44,7 @@ final class WitnessedExpiry implements SessionExpiry {
         shipped.expired(nowMillis, sessionId);
     }
 
-    /** The server proposes the end of a session that no client has asked for. */
+    /** Called when the server proposes to close a session without a client request. */
     void ends(long sessionId) {
         Integer timeoutMillis = timeouts.remove(sessionId);
         world.trace(server.id(), "expires", sessionId, 0);

@@ -7,7 +7,7 @@ import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 
-/** The pipeline of one process as its member sees it; the world and its checkers hear what the member wants of it. */
+/** The pipeline as seen by the ensemble member. Reports the member's calls to the trace and the checkers. */
 final class WitnessedReplica implements EnsembleReplica {
     private final World world;
     private final SimulatedServer server;
@@ -145,7 +145,7 @@ final class WitnessedReplica implements EnsembleReplica {
         shipped.roundEnded();
     }
 
-    /** Only a disk that fails is a reason: everything else is a bug. */
+    /** Only a disk failure justifies stopping; any other cause is a bug. */
     @Override
     public void stopped(String reason) {
         trace("stops", 0, 0);

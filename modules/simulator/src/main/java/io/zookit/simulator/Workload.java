@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client does: single writes to a few znodes that all clients share (their histories are checked for linearizability), pairs
- * of znodes that only transactions change together, sequential znodes, ephemerals, reads with and without watches.
+ * Generates the operations of one client: writes to a few shared znodes whose histories are checked for
+ * linearizability, multi writes to pairs of znodes, sequential and ephemeral znodes, and reads with and without
+ * watches.
  */
 final class Workload {
     private static final List<String> SINGLE = List.of("/k0", "/k1", "/k2", "/k3");
@@ -26,9 +27,7 @@ final class Workload {
     private int values;
     private int ephemerals;
 
-    /**
-     * @param readsOnly whether it never writes: no answer of its own ever waits behind a write that cannot be committed
-     */
+    /** @param readsOnly whether the client only reads, so that no response waits behind a write that cannot commit */
     Workload(int client, boolean readsOnly, Chance chance) {
         this.client = client;
         this.readsOnly = readsOnly;
@@ -92,7 +91,7 @@ final class Workload {
         return watch && chance.coin() ? new ClientOperation.Exists(path) : new ClientOperation.Read(path, watch);
     }
 
-    /** Something with a znode that may belong to a client. */
+    /** Returns an operation on a znode whose ACL may restrict it to one client. */
     private ClientOperation guarded() {
         String path = chance.of(GUARDED);
         int dice = chance.below(10);
@@ -126,7 +125,7 @@ final class Workload {
                 new ClientOperation.SetData(fails ? "/nothing" : PAIR.get(1), value, -1)));
     }
 
-    /** What is read right after a sync. */
+    /** Returns the read that follows a sync. */
     ClientOperation.Read readAfterSync() {
         return new ClientOperation.Read(chance.of(SINGLE), false);
     }
@@ -140,7 +139,7 @@ final class Workload {
     }
 
     private String value() {
-        // Now and then a value that fills more than a sector.
+        // Some values are larger than a sector.
         return "c" + client + ":" + values++ + (chance.percent(4) ? "x".repeat(700) : "");
     }
 
@@ -148,7 +147,7 @@ final class Workload {
         return chance.coin() ? -1 : chance.below(4);
     }
 
-    /** What an operation asks of one of the znodes whose histories are checked, {@code null} when of none. */
+    /** Converts an operation to a model input, or returns {@code null} if it is not part of a checked history. */
     static @Nullable Question question(ClientOperation operation) {
         if (!SINGLE.contains(operation.path()) || operation instanceof ClientOperation.Exists) {
             return null;
@@ -163,7 +162,7 @@ final class Workload {
         return new Question.Read();
     }
 
-    /** What a reply says to it, {@code null} when it says that nothing was done for another reason. */
+    /** Converts a response to a model output, or returns {@code null} for an error that the model does not cover. */
     static @Nullable Answer answer(ClientOperation operation, ClientFrame.Reply reply) {
         if (reply.error() == ErrorCode.OK) {
             Stat stat = reply.stat();

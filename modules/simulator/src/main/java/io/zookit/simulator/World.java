@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** What all parts of a run share. Servers are machines 0 and up, clients the machines after them, and the last is the operator's. */
+/**
+ * The state that all parts of a run share. Machines are numbered from 0: the servers, the clients, then the operator.
+ */
 final class World {
     final SimulationOptions options;
     final Agenda agenda = new Agenda();
@@ -18,17 +20,17 @@ final class World {
     final Network network;
     final Trace trace;
     final List<SimulatedServer> servers = new ArrayList<>();
-    /** Whether there are no more faults. */
+    /** Whether the fault phase has ended. */
     boolean healed;
-    /** Whether more voters have lost their data than the others can do without. */
+    /** Whether more voters have lost their data than the ensemble can tolerate. */
     boolean majorityLost;
 
-    /** Whether something has just happened after which all copies of all disks are worth a look. */
+    /** Whether the last event calls for an immediate crash check on copies of all disks. */
     boolean forksNow;
 
     /** The storages that the servers run. */
     final Storages storages;
-    /** The same without mistakes: they read what is left on copies of disks. */
+    /** The same storages without mutations, used to read the disk copies. */
     final Storages soundStorages;
 
     final Checkers checkers;
@@ -44,7 +46,7 @@ final class World {
                 ReplicaOptions.UNREAD_BYTES_MAX + SilentReaders.BYTES_MAX,
                 agenda::nowMicros);
         chance = new Chance(options.seed());
-        // A test that plants a mistake in a storage has its classes compiled anew, and loaded by the thread's loader.
+        // A mutation test recompiles the storage classes and supplies them through the context class loader.
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         ClassLoader usual = World.class.getClassLoader();
         soundStorages = new Storages(usual, options.logKilobytes());
@@ -58,7 +60,7 @@ final class World {
         return servers.get((int) id - 1);
     }
 
-    /** Lets something happen again and again, each time after another pause, until that is over. */
+    /** Repeats an action, with a new delay each time, until the end condition holds. */
     void again(LongSupplier pauseMicros, BooleanSupplier isOver, Runnable happening) {
         agenda.in(pauseMicros.getAsLong(), () -> {
             if (!isOver.getAsBoolean()) {

@@ -1,11 +1,11 @@
 /**
- * A whole cluster in one thread, decided by a seed: {@link io.zookit.simulator.Simulation} runs the options of a
- * {@link io.zookit.simulator.SimulationOptions seed}.
+ * Deterministic simulation of a whole cluster on one thread. A {@link io.zookit.simulator.Simulation} is determined by
+ * its {@link io.zookit.simulator.SimulationOptions options}, which derive from a seed.
  *
  * <pre>
- *      clients ◄──► servers: pipeline, member of the ensemble, storage, as they ship
- *                      │ facts
- *                   checkers                  world: time, wires, disks, and what breaks them
+ *      clients ◄──► servers: pipeline, ensemble member, storage (production code)
+ *                      │ events
+ *                   checkers                  world: time, network, disks, faults
  * </pre>
  */
 @NullMarked

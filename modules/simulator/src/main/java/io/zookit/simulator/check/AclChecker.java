@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * I19: whether a client may do something follows from the znode's list as the committed history has it, on every server alike, before
- * and after a restart.
+ * Checks I19: every access decision follows from the znode's ACL in the committed history, on all servers and across
+ * restarts.
  */
 final class AclChecker implements Checker {
-    /** By path: its list from a transaction on; none where there is no znode. */
+    /** The ACL history of each path, keyed by the zxid from which it applies. A deleted znode has no ACL entries. */
     private final Map<String, TreeMap<Long, List<Acl>>> lists = new HashMap<>();
 
     @Override

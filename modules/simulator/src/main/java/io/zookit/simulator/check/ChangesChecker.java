@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * changes, the differences it delivers bring the listener's copy of the tree up to date. A zxid from another history is always reported as missed.
  */
 public final class ChangesChecker implements Checker {
-    /** What happened to a znode: one of the types of a watch event. */
+    /** A change to a znode, whose type is a watch event type. */
     public record Told(String type, String path, long zxid) {}
 
     private record Known(long czxid, long mzxid) {}
@@ -30,7 +30,7 @@ public final class ChangesChecker implements Checker {
     private final ReferenceTree reference;
     private final List<Told> expected = new ArrayList<>();
     private final Map<String, List<Acl>> lists = new HashMap<>();
-    /** Znodes that were at times for others alone: what is found by comparing depends on when that was. */
+    /** Znodes that the client was at times not allowed to read. The differences found for them depend on timing. */
     private final Set<String> guarded = new HashSet<>();
 
     private final Map<String, Known> known = new TreeMap<>();
@@ -81,12 +81,12 @@ public final class ChangesChecker implements Checker {
         }
     }
 
-    /** Who the client is; said before there are any changes. */
+    /** Sets the client's identity. Must be called before any change. */
     public void follows(Id client) {
         identity = client;
     }
 
-    /** The client begins with nothing. */
+    /** Records that the client starts with an empty copy of the tree. */
     public void begins() {
         known.clear();
         uncertain.clear();
@@ -126,13 +126,13 @@ public final class ChangesChecker implements Checker {
         }
     }
 
-    /** The client goes on in another session, and knows all changes up to a zxid. */
+    /** Records that the client resumes in a new session, having received all changes up to the zxid. */
     public void resumes(long zxid) {
         next = firstAfter(zxid);
         complete = true;
     }
 
-    /** The client is told of a change. */
+    /** Checks a change that the client received. */
     public void told(Told change) {
         checkNotForeign(change);
         if (complete) {
@@ -171,7 +171,7 @@ public final class ChangesChecker implements Checker {
         complete = false;
     }
 
-    /** The client is told that it knows all changes up to a zxid. */
+    /** Checks the stream's claim that the client has all changes up to the zxid. */
     public void upToDate(long zxid) {
         checkNotForeign("up to date");
         if (unverifiable) {
@@ -192,7 +192,7 @@ public final class ChangesChecker implements Checker {
     }
 
     private void compare(long zxid) {
-        // There the client reads the names of the children itself.
+        // For these paths, the client lists the children itself.
         known.keySet().removeIf(path -> reference.at(path, zxid) == null && isUncertain(path));
         uncertain.clear();
         Set<String> paths = new HashSet<>(lists.keySet());
@@ -217,7 +217,7 @@ public final class ChangesChecker implements Checker {
                 && (uncertain.contains(ZnodePath.parent(path)) || isUncertain(ZnodePath.parent(path)));
     }
 
-    /** Whether the client was told of everything there is. */
+    /** Returns whether the client has received every change. */
     public boolean isComplete() {
         return complete && next == expected.size();
     }

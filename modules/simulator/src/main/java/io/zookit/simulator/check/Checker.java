@@ -7,18 +7,21 @@ import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.QuorumMessage;
 import org.jspecify.annotations.Nullable;
 
-/** One rule. It hears of facts and throws a {@link Violation} when they cannot be. What it does not need it does not override. */
+/**
+ * Checks one invariant. Receives simulation events and throws a {@link Violation} if they break it. Implementations
+ * override only the methods that they need.
+ */
 public interface Checker {
-    /** A server logs a transaction (it may not be durable yet); {@code previousZxid} is what its history ended with. */
+    /** A server appends a transaction after {@code previousZxid}. It may not be durable yet. */
     default void appended(ServerView server, long previousZxid, long zxid) {}
 
-    /** A server has a role that it serves in; the epoch is new. */
+    /** A server starts to lead a new epoch. */
     default void leads(ServerView server, long epoch) {}
 
     /** A server sends a message to its leader or learner. */
     default void sends(ServerView server, long link, QuorumMessage message) {}
 
-    /** A message leaves a server, in the order of the wire. */
+    /** A message leaves a server. These events occur in wire order. */
     default void transmits(ServerView server, long link, QuorumMessage message) {}
 
     /** A server closes a link with a leader or learner. */
@@ -27,22 +30,22 @@ public interface Checker {
     /** A leader proposes a transaction. */
     default void proposes(ServerView server, StoredTxn txn) {}
 
-    /** A leader goes on leading, and its log has stood still for so long with something to write. */
+    /** A server is still leading while its log has had pending writes, without progress, for the given time. */
     default void leadsOn(ServerView server, long logIdleMillis) {}
 
-    /** What a server holds on to when it has done what it was at. */
+    /** Reports the resources that a server holds after handling an event. */
     default void holds(ServerView server, Holdings holdings) {}
 
-    /** From here, or up to here, only the links of a minority break. */
+    /** Marks the start or end of a phase in which only the links of a minority fail. */
     default void minorityFlaps(boolean begins) {}
 
-    /** A server got a message of its leader or learner. */
+    /** A server receives a message from its leader or learner. */
     default void receives(ServerView server, long link, QuorumMessage message) {}
 
-    /** A server has applied a transaction; {@code isNew} when it is the first of all to do so. */
+    /** A server has applied a transaction; {@code isNew} is true if it is the first server to do so. */
     default void applied(ServerView server, StoredTxn txn, LoggedTxn logged, long digest, boolean isNew) {}
 
-    /** A server's state is that of a snapshot now. */
+    /** A server has loaded a snapshot. */
     default void loaded(ServerView server, long zxid) {}
 
     /** A server reports its epochs as saved. */
@@ -51,10 +54,10 @@ public interface Checker {
     /** A server reports its log as truncated. */
     default void truncated(ServerView server, long zxid) {}
 
-    /** A server is about to give up what its history holds after a transaction, since its leader wants that. */
+    /** A server is about to discard its history after the zxid, at its leader's request. */
     default void givesUpAfter(ServerView server, long zxid) {}
 
-    /** A server leaves a leader, or another voter, for the sake of its own history. */
+    /** A server rejects a leader or another voter in order to protect its own history. */
     default void keepsHistory(ServerView server, String reason) {}
 
     /** A server has lost all its data. */
@@ -64,23 +67,23 @@ public interface Checker {
     default void started(ServerView server) {}
 
     /**
-     * What a server would find on its disk, and what it would if one bit of a file changed.
+     * Reports the data that a server would recover before and after one of its files is corrupted.
      *
-     * @param after {@code null} when it would refuse to start
+     * @param after {@code null} if the server would refuse to start
      */
     default void damaged(ServerView server, String file, KeptData before, @Nullable KeptData after) {}
 
     /**
-     * A client was told whether it may do something.
+     * A client received an access decision.
      *
-     * @param zxid of the state that decided
+     * @param zxid the zxid of the state on which the decision was based
      * @param permission one of {@link io.zookit.model.Permissions}
      */
     default void decided(String path, long zxid, int permission, Id identity, boolean allowed) {}
 
-    /** A leader heard of a session. */
+    /** A leader registered activity of a session. */
     default void touched(ServerView server, long sessionId, long trueMicros) {}
 
-    /** A server ends a session for its silence. */
+    /** A server expires an idle session. */
     default void expires(ServerView server, long sessionId, int timeoutMillis, long trueMicros) {}
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** All rules about servers. The world tells them its facts here, and hears a {@link Violation} when a rule is broken. */
+/** Dispatches simulation events to all server checkers, which throw a {@link Violation} if an invariant is broken. */
 public final class Checkers {
     private final CommittedHistory history = new CommittedHistory();
     private final ReferenceTree reference = new ReferenceTree();
@@ -21,13 +21,13 @@ public final class Checkers {
     private boolean suspended;
 
     /**
-     * Rules for an ensemble.
+     * Creates the checkers for an ensemble.
      *
-     * @param servers all servers, those that are down included; they may come later
-     * @param first the members in the beginning
-     * @param serversMax how many there will be
-     * @param logIdleMillisMax how long a leader's log may stand still
-     * @param unreadBytesMax what the clients of a server may leave unread
+     * @param servers all servers, including stopped ones; the list may be filled later
+     * @param first the initial membership
+     * @param serversMax the final number of servers
+     * @param logIdleMillisMax the longest allowed stall of a leader's log
+     * @param unreadBytesMax the most bytes that a server's clients may leave unread
      * @param nowMicros the true time
      */
     public Checkers(
@@ -63,7 +63,7 @@ public final class Checkers {
                 expiry);
     }
 
-    /** A fact for all rules. */
+    /** Passes an event to all checkers. */
     public void tell(Consumer<Checker> fact) {
         if (suspended) {
             return;
@@ -83,27 +83,30 @@ public final class Checkers {
         return leases;
     }
 
-    /** What all servers have applied. */
+    /** Returns the committed history. */
     public CommittedHistory history() {
         return history;
     }
 
-    /** What a client hears that follows all changes. */
+    /** Returns the checker of the change stream. */
     public ChangesChecker changes() {
         return changes;
     }
 
-    /** The members there are by it. */
+    /** Returns the memberships defined by the committed history. */
     public MembersInForce members() {
         return members;
     }
 
-    /** What that means. */
+    /** Returns the tree defined by the committed history. */
     public ReferenceTree reference() {
         return reference;
     }
 
-    /** A server begins to lead. Those who have nothing may elect each other once a majority has lost its data: no rule is about them. */
+    /**
+     * Reports a new leader. After a majority has lost its data, empty servers may elect each other; such leaders are
+     * not checked.
+     */
     public void leads(ServerView server, long epoch, long trueMicros) {
         if (server.isMajorityLost() && server.storage().lastZxid() == 0) {
             return;
@@ -113,10 +116,10 @@ public final class Checkers {
     }
 
     /**
-     * A server has applied a transaction.
+     * Reports that a server has applied a transaction.
      *
-     * @param previousZxid what its state held before
-     * @param digest of its state now
+     * @param previousZxid the last zxid that it had applied before
+     * @param digest the digest of its resulting state
      */
     public void applied(ServerView server, long previousZxid, StoredTxn txn, long digest) {
         if (suspended) {
@@ -134,10 +137,10 @@ public final class Checkers {
     }
 
     /**
-     * A server's state is that of a snapshot now.
+     * Reports that a server has loaded a snapshot.
      *
-     * @param zxid of the snapshot
-     * @param digest of the state
+     * @param zxid the zxid of the snapshot
+     * @param digest the digest of the state
      */
     public void loaded(ServerView server, long zxid, long digest) {
         if (suspended) {

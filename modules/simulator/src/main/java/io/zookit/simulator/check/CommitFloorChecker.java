@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * I24, the commit floor: no server gives up a transaction that it has applied, whichever leader wants it to. And as long as no majority
- * has lost its data, no server has a reason to fear for its own.
+ * Checks I24, the commit floor: no server discards an applied transaction, whatever a leader requests. Unless a
+ * majority has lost its data, no server ever needs to invoke this protection.
  */
 final class CommitFloorChecker implements Checker {
     /** The newest transaction that each server has applied, or had in a snapshot. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The one history that all servers apply, as the first of them applied each transaction. I3: whatever another applies is the same, in
- * the same order. I13: with the same state after it.
+ * The single committed history, defined by the first server to apply each transaction. Checks I3: all servers apply the
+ * same transactions in the same order. Checks I13: they reach the same state after each one.
  */
 public final class CommittedHistory {
     private final List<StoredTxn> txns = new ArrayList<>();
@@ -19,7 +19,7 @@ public final class CommittedHistory {
 
     CommittedHistory() {}
 
-    /** All of it, oldest first; a view. */
+    /** Returns a view of all transactions, oldest first. */
     public List<StoredTxn> txns() {
         return txns;
     }
@@ -35,16 +35,16 @@ public final class CommittedHistory {
         return index == null ? 0 : digests.get(index);
     }
 
-    /** Whether a transaction belongs to it. */
+    /** Returns whether a transaction is committed. */
     public boolean contains(long zxid) {
         return indexes.containsKey(zxid);
     }
 
     /**
-     * A server has applied a transaction.
+     * Records that a server has applied a transaction.
      *
-     * @param previousZxid what the server had applied before
-     * @return whether it is new
+     * @param previousZxid the last zxid that the server had applied before
+     * @return whether the transaction is new to the history
      */
     boolean add(ServerView server, long previousZxid, StoredTxn txn, long digest) {
         Integer index = indexes.get(txn.zxid());
@@ -79,13 +79,13 @@ public final class CommittedHistory {
         return index == 0 ? 0 : txns.get(index - 1).zxid();
     }
 
-    /** Whether a transaction comes directly after another one, as far as it is known to count. */
+    /** Returns whether one transaction directly follows another; true if it is not known to be committed. */
     boolean follows(long next, long previous) {
         Integer index = indexes.get(next);
         return index == null || before(index) == previous;
     }
 
-    /** A snapshot is of a transaction that counts, and holds the state after it. */
+    /** Checks that a snapshot has a committed zxid and holds the state at that zxid. */
     void checkLoaded(ServerView server, long zxid, long digest) {
         Integer index = indexes.get(zxid);
         if (index == null && zxid != 0) {

@@ -5,8 +5,8 @@ import io.zookit.simulator.storage.StoredTxn;
 import java.util.List;
 
 /**
- * I11: a leader has everything that ever counted before its epoch. A leader may learn late that it leads, when the next one has
- * committed something already.
+ * Checks I11: a leader has every transaction committed before its epoch. A server may discover late that it leads,
+ * after its successor has already committed transactions.
  */
 final class CompletenessChecker implements Checker {
     private static final int LOOKED_AT_MAX = 64;

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * I4: no history has a gap: not in a log, not in what a leader sends to a learner, and not in what a log is taken for at a start, when older
- * files stand before a leader's snapshot.
+ * Checks I4: no history has a gap. This covers logs, the transactions that a leader sends to a learner, and the log
+ * recovered at startup when older files precede a leader's snapshot.
  */
 final class ContiguityChecker implements Checker {
     private final CommittedHistory history;
@@ -23,7 +23,7 @@ final class ContiguityChecker implements Checker {
     public void started(ServerView server) {
         long previous = 0;
         for (StoredTxn txn : server.storage().txns()) {
-            // Servers without data may use a zxid anew.
+            // Servers without data may reuse a zxid.
             if (previous != 0 && !server.isMajorityLost() && !history.follows(txn.zxid(), previous)) {
                 throw server.breaks(
                         "I4",

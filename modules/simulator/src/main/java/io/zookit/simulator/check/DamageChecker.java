@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * I22: a bit that has changed on a disk is never served, and never makes a history shorter: a start refuses, or finds all there was. The
- * end of the log, of which the log itself does not know whether it was ever durable, may be cut.
+ * Checks I22: corrupt data is never served and never shortens the history, so startup either fails or recovers
+ * everything. The tail of the log may be truncated if the log has no record that it was ever durable.
  */
 final class DamageChecker implements Checker {
     @Override

@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * I14: no session is ended for its silence before it was silent for its timeout, as far as the leader could know, and a new leader
- * gives every session its whole timeout; no other server ends one. Clocks may differ by a thousandth.
+ * Checks I14: only a leader expires a session, and only after seeing no activity for the full timeout. A new leader
+ * restarts every timeout. Clock rates may differ by 0.1%.
  */
 final class ExpiryChecker implements Checker {
     /** By server and session. */
     private final Map<String, Long> touchedMicros = new HashMap<>();
-    /** By server: since when it leads. */
+    /** The time at which each server became leader. */
     private final Map<Long, Long> ledSinceMicros = new HashMap<>();
 
     private long nowMicros;
@@ -20,7 +20,7 @@ final class ExpiryChecker implements Checker {
         touchedMicros.put(server.id() + "/" + sessionId, trueMicros);
     }
 
-    /** Time goes on; told before {@link #leads}. */
+    /** Sets the current time. Called before {@link #leads}. */
     void now(long trueMicros) {
         nowMicros = trueMicros;
     }

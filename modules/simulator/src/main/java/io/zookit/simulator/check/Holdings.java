@@ -3,17 +3,17 @@ package io.zookit.simulator.check;
 import io.zookit.wire.PeerState;
 
 /**
- * What a server holds on to.
+ * The resources that a server holds.
  *
- * @param role of its core
- * @param roleMillis for how long its pipeline has had that role; no longer than the server has not stood still
- * @param leaderLinks links with a leader
- * @param learnerLinks links that learners have dialed
- * @param electionLinks links with other servers' election ports
- * @param sessions sessions of clients that are connected
- * @param waiting clients that wait for a session, or for a sync
- * @param watches watches of clients
- * @param unreadBytes answers that clients have not taken
+ * @param role the state of its ZAB core
+ * @param roleMillis how long its pipeline has had that role, at most the time since its last pause
+ * @param leaderLinks the number of links to a leader
+ * @param learnerLinks the number of links from learners
+ * @param electionLinks the number of election links
+ * @param sessions the number of connected client sessions
+ * @param waiting the number of clients waiting for a session or a sync
+ * @param watches the number of client watches
+ * @param unreadBytes the response bytes that clients have not read
  */
 public record Holdings(
         PeerState role,

@@ -3,7 +3,7 @@ package io.zookit.simulator.check;
 import java.util.HashMap;
 import java.util.Map;
 
-/** I1: an epoch has one leader at most, and a server that was started anew is another one. */
+/** Checks I1: each epoch has at most one leader. A restarted server counts as a different leader. */
 final class LeadershipChecker implements Checker {
     private final Map<Long, String> leaders = new HashMap<>();
 

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The members that the committed history says there are, from each of its reconfigurations on. */
+/** The memberships defined by the reconfigurations in the committed history. */
 public final class MembersInForce {
     private final TreeMap<Long, Membership> from = new TreeMap<>();
 
@@ -15,24 +15,24 @@ public final class MembersInForce {
         from.put(0L, first);
     }
 
-    /** The members after all that is committed. */
+    /** Returns the latest committed membership. */
     public Membership now() {
         return from.lastEntry().getValue();
     }
 
-    /** The members after a transaction. */
+    /** Returns the membership in effect after a transaction. */
     Membership at(long zxid) {
         return Objects.requireNonNull(from.floorEntry(zxid)).getValue();
     }
 
-    /** The members that a transaction brings, {@code null} when it brings none. */
+    /** Returns the membership that a transaction sets, or {@code null} if it is not a reconfiguration. */
     static @Nullable Membership in(StoredTxn txn) {
         return Membership.isBroughtBy(txn.record())
                 ? Membership.broughtBy(txn.zxid(), ByteBuffer.wrap(txn.record()))
                 : null;
     }
 
-    /** A transaction is committed. */
+    /** Records a committed transaction. */
     void committed(StoredTxn txn) {
         Membership next = in(txn);
         if (next != null) {

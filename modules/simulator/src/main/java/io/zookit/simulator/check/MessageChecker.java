@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * I9: leaders and learners speak in turn, whatever else happens meanwhile: a commit comes after its proposal, an acknowledgement after
- * what it acknowledges, each step of the synchronisation after the one before. And each server that hears them can take all of it: two right
- * servers part because one of them goes, never because one finds fault with what the other said.
+ * Checks I9: leaders and learners always send messages in protocol order. A commit follows its proposal, an
+ * acknowledgment follows the message that it acknowledges, and synchronization steps occur in sequence. Two correct
+ * servers never close their link because of a protocol error.
  */
 final class MessageChecker implements Checker {
-    /** Why right servers close a link: beginnings of reasons. All others find fault. */
+    /** The prefixes of legitimate reasons for closing a link. Any other reason indicates a protocol error. */
     private static final List<String> RIGHT_REASONS = List.of(
             "this server does not lead",
             "this server does not follow any more",
@@ -50,7 +50,7 @@ final class MessageChecker implements Checker {
 
     @Override
     public void closes(ServerView server, long link, String reason) {
-        // Servers that have lost their data may lead then: there is fault to be found with them.
+        // After a majority loss, servers without data may lead, and rejecting them is correct.
         if (!server.isMajorityLost() && RIGHT_REASONS.stream().noneMatch(reason::startsWith)) {
             throw server.breaks("I9", "finds fault with its peer: " + reason);
         }

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * I11b: what is delivered was proposed by the leader of its epoch, byte for byte (integrity); in the order in which that leader proposed
- * it, nothing left out (local primary order); after all that counts of earlier epochs (global primary order), which every leader had
- * before it proposed anything (primary integrity).
+ * Checks I11b, the primary order properties. Every delivered transaction was proposed, byte for byte, by the leader of
+ * its epoch (integrity). Delivery follows that leader's order without omissions (local primary order), and follows all
+ * committed transactions of earlier epochs (global primary order), which each leader had before its first proposal
+ * (primary integrity).
  */
 final class PrimaryOrderChecker implements Checker {
     private final Map<Long, byte[]> proposed = new HashMap<>();

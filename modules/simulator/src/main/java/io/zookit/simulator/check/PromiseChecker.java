@@ -4,7 +4,10 @@ import io.zookit.wire.QuorumMessage;
 import java.util.HashMap;
 import java.util.Map;
 
-/** I2: a server promises ever greater epochs, and none that a loss of power could make it forget. A server that loses its data forgets. */
+/**
+ * Checks I2: the epochs that a server accepts always increase, and are durable before it acknowledges them. Wiping a
+ * server resets this.
+ */
 final class PromiseChecker implements Checker {
     private final Map<Long, Long> offered = new HashMap<>();
     private final Map<Long, Long> promised = new HashMap<>();

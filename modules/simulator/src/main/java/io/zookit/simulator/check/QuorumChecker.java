@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * I5: a transaction counts when it is in the logs of a quorum of the voters, where no loss of power can take it away; those that are
- * down are asked too, and those that had it and lost their data since: they do not vote. A
- * reconfiguration needs quorums of the members before and after it. I6: no server applies what is not durable with itself.
+ * Checks I5: a committed transaction is durable in the logs of a quorum of voters. Stopped servers count, as do servers
+ * that had it and were wiped since, because those do not vote. A reconfiguration needs quorums of both the old and the
+ * new membership. Checks I6: a server applies only transactions that are durable on its own disk.
  */
 final class QuorumChecker implements Checker {
     private final List<? extends ServerView> servers;

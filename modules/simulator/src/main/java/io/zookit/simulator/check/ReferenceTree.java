@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the committed history means, in the simplest form: a map of paths, each with all it ever was. It is the model that every answer
- * to a client is held against. Sees to I16 and I17 for what is committed: a transaction names versions and parents that are right,
- * and a suffix is given out once.
+ * A simple model of the tree, which stores every committed version of each path. All client responses are compared with
+ * it. Checks I16 and I17 for committed transactions: versions and parents are valid, and each sequence number is
+ * assigned once.
  */
 public final class ReferenceTree {
     private final Map<String, List<Moment>> paths = new HashMap<>();
@@ -41,10 +41,10 @@ public final class ReferenceTree {
      */
     public record Znode(String value, int version, long czxid, long mzxid, long owner) {}
 
-    /** What a path was from a transaction on; {@code null} for nothing. */
+    /** The state of a path from a zxid on; {@code null} if the znode does not exist. */
     private record Moment(long zxid, @Nullable Znode znode) {}
 
-    /** What was at a path after a transaction, {@code null} for nothing. */
+    /** Returns the znode at a path after a transaction, or {@code null} if there was none. */
     public @Nullable Znode at(String path, long zxid) {
         List<Moment> moments = paths.getOrDefault(path, List.of());
         for (int i = moments.size() - 1; i >= 0; i--) {
@@ -67,7 +67,7 @@ public final class ReferenceTree {
         return znodes;
     }
 
-    /** The transaction that first changed a path after another one, 0 when none has. */
+    /** Returns the zxid of the first change to a path after the given zxid, or 0 if there is none. */
     public long firstChangeAfter(String path, long zxid) {
         long first = 0;
         List<Moment> moments = paths.getOrDefault(path, List.of());

@@ -6,7 +6,7 @@ import io.zookit.wire.LoggedTxn;
 import java.util.HashMap;
 import java.util.Map;
 
-/** I23: a server that has applied a reconfiguration that leaves it without a vote does not go on leading. */
+/** Checks I23: a leader steps down after applying a reconfiguration that removes its vote. */
 final class RemovedLeaderChecker implements Checker {
     private final MembersInForce members;
     private final Map<Long, Long> applied = new HashMap<>();

@@ -1,14 +1,14 @@
 package io.zookit.simulator.check;
 
 /**
- * L6: a server that leaves a role lets go of all that belonged to it: links, requests that wait, and, when no leader is found soon, clients and
- * their watches.
+ * Checks L6: a server that leaves a role releases its links and pending requests and, unless a leader is found soon,
+ * its clients and their watches.
  */
 final class ResourceChecker implements Checker {
-    /** Servers that died and came again before their former links were noticed to be dead. */
+    /** Allows for servers that restarted before their old links were detected as dead. */
     private static final int LINKS_PER_SERVER_MAX = 12;
 
-    /** How long clients wait for the next leader, and for the server to notice that it is time. */
+    /** The time that clients wait for the next leader, plus slack for the server's timer. */
     private static final long CLIENTS_WAIT_MILLIS = 1_000 + 50;
 
     private final int servers;

@@ -6,46 +6,48 @@ import io.zookit.simulator.storage.StoredTxn;
 import java.util.Collection;
 import java.util.Set;
 
-/** A server as the checkers see it: from outside, and with an eye on the platter that the server itself does not have. */
+/** The checkers' view of a server. It includes the durable state of the disk, which the server cannot observe. */
 public interface ServerView {
-    /** Its id. */
+    /** Returns the server id. */
     long id();
 
-    /** Counts its starts. */
+    /** Returns the number of times that the server has started. */
     int incarnation();
 
-    /** Whether more voters have lost their data than the others can do without: from there on a leader may have nothing. */
+    /**
+     * Returns whether more voters have lost their data than the ensemble can tolerate, so that a leader may be empty.
+     */
     boolean isMajorityLost();
 
-    /** Whether it leads, as far as it knows. */
+    /** Returns whether the server considers itself the leader. */
     boolean leads();
 
-    /** What is in its files; while the server is down, what a start would find. */
+    /** Returns the stored data or, while the server is down, the data that startup would recover. */
     KeptData storage();
 
-    /** Whether it had a transaction durably when it lost its data, if it has not been given everything since. */
+    /** Returns whether the server held a transaction durably when it was wiped, and has not caught up since. */
     boolean hasHeld(StoredTxn txn);
 
-    /** The epochs that a loss of power right now would leave, in the worst case. */
+    /** Returns the epochs that would survive a power loss now, in the worst case. */
     Epochs durableEpochs();
 
-    /** The newest transaction that a loss of power right now may leave. */
+    /** Returns the newest zxid that might survive a power loss now. */
     long newestZxidAfterCrash();
 
-    /** The newest transaction of which its log itself knows that it was durable: not of the group that was written last. */
+    /** Returns the newest zxid that the log itself records as durable, which excludes the last written batch. */
     long settledZxid();
 
-    /** The sessions its state holds. */
+    /** Returns the sessions in the server's state. */
     Set<Long> sessions();
 
-    /** The sessions that own znodes in its state. */
+    /** Returns the sessions that own ephemeral znodes in the server's state. */
     Collection<Long> owners();
 
     /**
-     * It breaks a rule.
+     * Creates a violation attributed to this server.
      *
-     * @param rule its short name, such as I3
-     * @param what it does, in words that follow its name
+     * @param rule the invariant's short name, such as I3
+     * @param what the description, which follows the server's name in the message
      */
     default Violation breaks(String rule, String what) {
         return new Violation(rule, "server " + id() + " " + what);

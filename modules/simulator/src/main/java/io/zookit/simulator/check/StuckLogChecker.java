@@ -1,6 +1,6 @@
 package io.zookit.simulator.check;
 
-/** L3: a server whose log makes no progress for so long that others could not tell it from a dead one does not go on leading. */
+/** Checks L3: a leader steps down if its log stalls for so long that it is indistinguishable from a dead server. */
 final class StuckLogChecker implements Checker {
     private final long idleMillisMax;
 

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * I7: the answer to NEWLEADER says that the history an epoch begins with is durable; so it is. I8: and so is the epoch by then, and
- * the epoch is never saved before that history.
+ * Checks I7: a server acknowledges NEWLEADER only when the epoch's initial history is durable. Checks I8: the epoch is
+ * durable by then too, and is never saved before that history.
  */
 final class SynchronisationChecker implements Checker {
     /** The last transaction of the history that an epoch begins with, by epoch; with an empty record when there is none. */
     private final Map<Long, StoredTxn> beginnings = new HashMap<>();
 
-    /** Who began an epoch; taken away once it has led. */
+    /** The server that started each epoch. Removed once that server leads. */
     private final Map<Long, Long> beginners = new HashMap<>();
 
-    /** The epoch that a server offered last to those who follow it; taken away once it follows another one. */
+    /** The last epoch that each server offered to its followers. Removed when it follows another server. */
     private final Map<Long, Long> offered = new HashMap<>();
 
     private boolean wasWiped;
@@ -27,7 +27,7 @@ final class SynchronisationChecker implements Checker {
     /** The epoch that each server saved last. */
     private final Map<Long, Long> entered = new HashMap<>();
 
-    /** Who has nothing may have got an epoch's number anew, from others who have nothing. */
+    /** An empty server may have received a reused epoch number from other empty servers. */
     private boolean hasForgotten(ServerView server) {
         return server.isMajorityLost() && server.storage().lastZxid() == 0;
     }
@@ -49,8 +49,8 @@ final class SynchronisationChecker implements Checker {
     }
 
     /**
-     * A server that was wiped has forgotten its promise, and helps to elect one with data where the others are no quorum. So an epoch that no
-     * server came to lead may begin a second time.
+     * A wiped server has forgotten its accepted epoch, and helps to elect a server with data if the others are not a
+     * quorum. An epoch that never had a leader can therefore start twice.
      */
     private void begins(ServerView server, long epoch) {
         Long beginner = beginners.get(epoch);
@@ -91,7 +91,7 @@ final class SynchronisationChecker implements Checker {
 
     @Override
     public void epochsSaved(ServerView server, long current) {
-        // What was truncated later, by a leader that never had it, may be missing by the time another promise is saved.
+        // Check only new epochs: a later leader may truncate this history before the next accepted epoch is saved.
         Long before = entered.put(server.id(), current);
         boolean isNew = before == null || before != current;
         if (isNew && !hasForgotten(server) && server.durableEpochs().current() == current) {
@@ -101,8 +101,8 @@ final class SynchronisationChecker implements Checker {
                 begins(server, current);
                 Long beginner = beginners.get(current);
                 if (wasWiped && (beginner == null || beginner != server.id())) {
-                    // It was wiped, or follows one that was: others have had a leader in this epoch, and this server
-                    // will not get as far.
+                    // This server or its leader was wiped. The epoch already had a leader, so this server will not
+                    // complete it.
                     return;
                 }
             }

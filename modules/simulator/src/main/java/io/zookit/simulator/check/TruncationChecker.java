@@ -2,7 +2,7 @@ package io.zookit.simulator.check;
 
 import io.zookit.model.Zxid;
 
-/** I10: what was truncated is gone: from the files, and for whatever a loss of power may leave of them. */
+/** Checks I10: truncated transactions are gone from the files and cannot reappear after power loss. */
 final class TruncationChecker implements Checker {
     @Override
     public void truncated(ServerView server, long zxid) {

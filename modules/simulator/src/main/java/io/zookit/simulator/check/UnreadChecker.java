@@ -1,6 +1,6 @@
 package io.zookit.simulator.check;
 
-/** I26: what all clients together leave unread has a bound, however many there are that ask and read nothing. */
+/** Checks I26: the total size of unread responses is bounded, however many clients stop reading. */
 final class UnreadChecker implements Checker {
     private final long bytesMax;
 

@@ -1,8 +1,8 @@
 package io.zookit.simulator.check;
 
 /**
- * L4: while one server is reached by the others only now and then, and the others reach each other all the time, they keep their
- * leader: it may have to go once, for one that has promised a later epoch, and not again.
+ * Checks L4: while one server's links flap and the others stay connected, the majority keeps its leader. The leader may
+ * step down once, for a server that has accepted a later epoch.
  */
 final class UnseatedChecker implements Checker {
     private static final int LEADERS_MAX = 1;

@@ -1,14 +1,15 @@
 package io.zookit.simulator.check;
 
-/** A rule is broken. An error, so that no simulated server takes it for a failure of its own and goes on. */
+/** Signals a broken invariant. It is an error so that a simulated server does not catch it and continue. */
 public final class Violation extends Error {
     private static final long serialVersionUID = 1L;
 
     private final String rule;
 
     /**
-     * @param rule its short name, such as I3
-     * @param message what happened
+     *
+     * @param rule the invariant's short name, such as I3
+     * @param message the description of the violation
      */
     public Violation(String rule, String message) {
         super(rule + ": " + message);
@@ -16,9 +17,10 @@ public final class Violation extends Error {
     }
 
     /**
-     * @param rule its short name
-     * @param message what happened
-     * @param cause what was thrown
+     *
+     * @param rule the invariant's short name
+     * @param message the description of the violation
+     * @param cause the underlying exception
      */
     public Violation(String rule, String message, Throwable cause) {
         super(rule + ": " + message, cause);

@@ -1,7 +1,7 @@
 /**
- * What must hold, each rule in a {@link io.zookit.simulator.check.Checker} of its own. The simulated world tells
- * {@link io.zookit.simulator.check.Checkers} every fact at the moment it becomes one; a rule that is broken is a
- * {@link io.zookit.simulator.check.Violation}, thrown then and there.
+ * The invariants, each in its own {@link io.zookit.simulator.check.Checker}. The simulation reports every event to
+ * {@link io.zookit.simulator.check.Checkers} as it occurs, and a broken invariant immediately throws a
+ * {@link io.zookit.simulator.check.Violation}.
  */
 @NullMarked
 package io.zookit.simulator.check;

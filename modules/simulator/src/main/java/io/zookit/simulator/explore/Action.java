@@ -3,53 +3,58 @@ package io.zookit.simulator.explore;
 import java.util.Locale;
 
 /**
- * One thing that can happen in a {@link SmallWorld}.
+ * One possible event in a {@link SmallWorld}.
  *
- * @param kind what
- * @param one where it happens: the number of a server, or of a link
- * @param two the rest of it, as the kind says
+ * @param kind the kind of event
+ * @param one the number of the server or link where it occurs
+ * @param two a second argument, whose meaning depends on the kind
  */
 record Action(Kind kind, int one, int two) {
-    /** The kinds. Up to {@link #PROPOSE} in the order in which they happen without a fault. */
+    /**
+     * The kinds of event, each documented with its arguments. Those up to {@link #PROPOSE} are in their default order.
+     */
     enum Kind {
-        /** A leader reads what it has to send from its disk; link, end. */
+        /** A leader reads data to send from its disk; link, end. */
         READ,
         /** A message arrives; link, end. */
         DELIVER,
-        /** A dialed connection is there, or is refused; server. */
+        /** A connection attempt succeeds or is refused; server. */
         DIAL,
-        /** Two election ports find each other; server, server. */
+        /** An election link is established; server, server. */
         LINK,
         /** A vote arrives; from, to. */
         VOTE,
-        /** The oldest thing asked of a disk is done and durable; server. */
+        /** The oldest pending disk operation completes durably; server. */
         DISK,
         /** A client writes; the leader's number. */
         PROPOSE,
-        /** What was held back goes on. */
+        /** Stalled links and disks resume. */
         RELEASE,
         /** A server starts; its number. */
         RESTART,
-        /** All reach each other again. */
+        /** The partition heals. */
         HEAL,
-        /** Time passes, up to the next moment that a server waits for. */
+        /** Time advances to the next deadline of any server. */
         TIME,
 
-        /** A link stands still until nothing else happens; link, end. */
+        /** A link stalls until no other event is possible; link, end. */
         HOLD_LINK,
-        /** A disk stands still until nothing else happens; server. */
+        /** A disk stalls until no other event is possible; server. */
         HOLD_DISK,
-        /** The power of a server goes; server, how many of the things asked of its disk are kept; with 8 more, nothing it sent. */
+        /**
+         * A server loses power; server, number of pending disk operations that survive (plus 8 if its sent messages are
+         * lost).
+         */
         CRASH,
-        /** A server is cut off; server, whether (1) it does not notice. */
+        /** A server is isolated; server, 1 if it does not detect that. */
         ISOLATE,
-        /** Time passes for one server alone, up to the next moment it waits for; server. */
+        /** Time advances for one server only, to its next deadline; server. */
         EARLY,
-        /** A server stands still for longer than any server waits; server. */
+        /** A server pauses for longer than any timeout; server. */
         PAUSE
     }
 
-    /** The action of a text that {@link #toString} has made. */
+    /** Parses the output of {@link #toString}. */
     static Action parse(String text) {
         String[] parts = text.split("\\.", -1);
         return new Action(

@@ -1,11 +1,11 @@
 package io.zookit.simulator.explore;
 
 /**
- * How far an exploration goes.
+ * The limits of an exploration.
  *
- * @param deviations how often in one story something else happens than usual, faults included
- * @param crashes how many of these may be losses of power
- * @param partitions how many may be the cutting off of a server
- * @param statesMax how many distinct states are enough, for each shape
+ * @param deviations the most deviations from the default schedule in one execution, including faults
+ * @param crashes the most deviations that may be power losses
+ * @param partitions the most deviations that may isolate a server
+ * @param statesMax the most distinct states for each initial shape
  */
 public record Bounds(int deviations, int crashes, int partitions, int statesMax) {}

@@ -1,12 +1,12 @@
 package io.zookit.simulator.explore;
 
 /**
- * What an exploration has seen.
+ * The statistics of an exploration.
  *
- * @param shape how its stories began
- * @param states distinct states of all servers, disks and links
- * @param steps events that happened, those on the way to a state included
- * @param stories stories that were told to their end, or to a state that was known
- * @param completeDeviations up to how many deviations every story was told
+ * @param shape the initial disk state
+ * @param states the number of distinct states of all servers, disks and links
+ * @param steps the number of events, including those replayed to reach a state
+ * @param stories the number of executions that ran to completion or to a known state
+ * @param completeDeviations the number of deviations up to which the search was exhaustive
  */
 public record Exploration(Shape shape, int states, long steps, long stories, int completeDeviations) {}

@@ -3,7 +3,10 @@ package io.zookit.simulator.explore;
 import io.zookit.simulator.check.Violation;
 import java.util.List;
 
-/** A story in which a rule is broken: what happened in it otherwise than usual, a transcript, and the command that tells it again. */
+/**
+ * Thrown when an explored execution violates an invariant. The message contains the deviations, a transcript, and the
+ * command to reproduce it.
+ */
 public final class ExplorationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -25,12 +28,12 @@ public final class ExplorationFailure extends RuntimeException {
                 + " -Dzookit.explore.deviations=" + deviations;
     }
 
-    /** The rule that is broken. */
+    /** Returns the name of the violated invariant. */
     public String rule() {
         return rule;
     }
 
-    /** What happened otherwise than usual: {@code step:action} with commas, {@code none} for nothing. */
+    /** Returns the deviations as comma-separated {@code step:action} pairs, or {@code none}. */
     public String deviations() {
         return deviations;
     }

@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells every story that differs from the usual one in a bounded number of places: at each of its steps, whatever else could happen
- * there. Stories with fewer deviations come first, so the first that breaks a rule is a short one. A story ends when all is as it
- * should be, or in a state that is known and from which nothing new can come.
+ * A bounded model checker. It runs every execution that deviates from the default schedule in a limited number of
+ * steps. Executions with fewer deviations run first, so the first failure is a simple one. An execution ends when the
+ * ensemble has converged, or in a known state from which nothing new is reachable.
  */
 public final class Explorer {
-    /** More steps than any story needs to come to rest. */
+    /** More steps than any execution needs to converge. */
     private static final int STEPS_MAX = 1_500;
 
     private static final int PARTS = 3;
@@ -28,10 +28,10 @@ public final class Explorer {
     private final Shape shape;
     private final Bounds bounds;
     private final Fingerprint fingerprint = new Fingerprint();
-    /** For each known state, what had been spent when it was first seen: deviations, crashes, partitions. */
+    /** For each known state, the deviations, crashes and partitions used when it was first reached. */
     private final Map<Long, Integer> known = new HashMap<>();
 
-    /** For each step of each story the step before it, and what happened. */
+    /** For each step of each execution, the preceding step and the action. */
     private int[] before = new int[1 << 12];
 
     private int[] actions = new int[1 << 12];
@@ -39,13 +39,13 @@ public final class Explorer {
     private final List<Action> dictionary = new ArrayList<>();
     private final Map<Action, Integer> numbers = new HashMap<>();
 
-    /** Deviations to try, for each number of deviations: the step they come after, the action, what is spent with them. */
+    /** The pending deviations by deviation count: the preceding step, the action, and the budget used. */
     private final List<IntList> todo = new ArrayList<>();
 
     private long steps;
     private long stories;
 
-    /** Numbers in a row. */
+    /** A growable list of ints. */
     private static final class IntList {
         private int[] values = new int[1 << 10];
         private int size;
@@ -67,22 +67,22 @@ public final class Explorer {
     }
 
     /**
-     * Explores.
+     * Runs an exploration.
      *
-     * @param shape how all stories begin
-     * @param seed in what order deviations are tried, when there are more than the bounds allow
-     * @throws ExplorationFailure when a rule is broken
+     * @param shape the initial disk state
+     * @param seed determines the order in which deviations are tried if the bounds do not allow all of them
+     * @throws ExplorationFailure if an invariant is violated
      */
     public static Exploration explore(Shape shape, Bounds bounds, long seed) {
         return new Explorer(shape, bounds).run(seed);
     }
 
     /**
-     * Tells one story again, up to its end.
+     * Replays one execution to its end.
      *
-     * @param deviations as a failure names them
-     * @param listener hears of every step
-     * @throws io.zookit.simulator.check.Violation when it breaks a rule
+     * @param deviations the deviations as reported by a failure
+     * @param listener receives a line for every step
+     * @throws io.zookit.simulator.check.Violation if an invariant is violated
      */
     public static void replay(Shape shape, String deviations, Consumer<String> listener) {
         Map<Integer, Action> others = new TreeMap<>();
@@ -129,7 +129,7 @@ public final class Explorer {
         return new Exploration(shape, known.size(), steps, stories, complete);
     }
 
-    /** Tries the deviations of one level, any next one of those that are left; whether it came to their end. */
+    /** Tries the deviations of one level in random order, and returns whether all were tried. */
     private boolean tryAll(int deviations, Chance chance) {
         IntList level = todo.get(deviations);
         for (int left = level.size / PARTS; left > 0; left--) {
@@ -149,7 +149,7 @@ public final class Explorer {
         return true;
     }
 
-    /** Tells a story: all that led to a step, then one deviation, then what is usual. */
+    /** Runs one execution: replays the path to a step, applies one deviation, then follows the default schedule. */
     private void tell(int from, @Nullable Action deviation, int deviations, int crashes, int partitions) {
         stories++;
         List<Action> path = pathTo(from);
@@ -206,7 +206,7 @@ public final class Explorer {
         return recorded++;
     }
 
-    /** Whether a state was seen before by a story that had spent no more. */
+    /** Returns whether the state was already reached by an execution that used no more of the budget. */
     private boolean isKnown(SmallWorld world, int deviations, int crashes, int partitions) {
         long state = world.fingerprint(fingerprint);
         int spent = spent(deviations, crashes, partitions);
@@ -240,7 +240,7 @@ public final class Explorer {
         return spent % SPENT_MAX;
     }
 
-    /** Every action has a number, in the order in which they were first seen. */
+    /** Returns the number of an action. Actions are numbered in order of first appearance. */
     private int number(Action action) {
         Integer there = numbers.putIfAbsent(action, dictionary.size());
         if (there != null) {
@@ -264,7 +264,7 @@ public final class Explorer {
         }
     }
 
-    // ---- what went wrong
+    // ---- failure reports
 
     private ExplorationFailure failure(List<Action> path, Violation violation) {
         List<String> transcript = new ArrayList<>();

@@ -16,11 +16,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One number for all that an object knows, so that two cores in the same state can be told from two that are not. It looks into the
- * fields of the core, which for that has no methods of its own: so it works on the class path only, where tests run.
+ * Hashes the entire state of an object, so that the explorer can recognize equal states of the ZAB core. It reads
+ * fields by reflection, so it works only on the class path, where the tests run.
  *
- * <p>Moments count from now. Left out is what only measures how full a link is, and the dice of the pauses between attempts: no rule
- * depends on them within the bounds of an exploration.
+ * <p>Times are hashed relative to the present. Counters of link backlog and the random source for retry delays are
+ * excluded, because no invariant depends on them within the bounds of an exploration.
  */
 final class Fingerprint {
     private static final long PRIME = 0x9e37_79b9_7f4a_7c15L;
@@ -33,7 +33,7 @@ final class Fingerprint {
     private long hash;
     private long nowMillis;
 
-    /** The number of an object at a moment, by its own clock. */
+    /** Returns the hash of an object, given the current time on its own clock. */
     long of(Object object, long now) {
         hash = 1;
         nowMillis = now;

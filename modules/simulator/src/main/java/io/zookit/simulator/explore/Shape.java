@@ -6,24 +6,29 @@ import io.zookit.simulator.storage.StoredTxn;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What three servers have on their disks when a story begins. */
+/** The initial disk contents of the three servers in an exploration. */
 @SuppressWarnings("ImmutableEnumChecker") // its lists cannot be changed
 public enum Shape {
-    /** Nothing. */
+    /** All disks are empty. */
     FRESH(List.of(), disk(0, 0), disk(0, 0), disk(0, 0)),
-    /** One has missed the last transaction. */
+    /** One server has missed the last transaction. */
     STALE(
             List.of(zxid(1, 1), zxid(1, 2)),
             disk(1, 1, zxid(1, 1), zxid(1, 2)),
             disk(1, 1, zxid(1, 1), zxid(1, 2)),
             disk(1, 1, zxid(1, 1))),
-    /** The leader of an earlier epoch has logged what no other server has, and the others have gone on. */
+    /**
+     * The leader of an earlier epoch has logged a transaction that no other server has, and the others have moved on.
+     */
     DIVERGED(
             List.of(zxid(1, 1), zxid(1, 2), zxid(2, 1)),
             disk(1, 1, zxid(1, 1), zxid(1, 2), zxid(1, 3)),
             disk(2, 2, zxid(1, 1), zxid(1, 2), zxid(2, 1)),
             disk(2, 2, zxid(1, 1), zxid(1, 2), zxid(2, 1))),
-    /** The power went when one had a new epoch's history and had not entered it, and another had only promised it. */
+    /**
+     * Power failed when one server had a new epoch's history but had not entered the epoch, and another had only
+     * accepted it.
+     */
     MID_SYNC(
             List.of(zxid(1, 1), zxid(1, 2)),
             disk(2, 2, zxid(1, 1), zxid(1, 2), zxid(2, 1)),
@@ -57,12 +62,12 @@ public enum Shape {
         return new StoredTxn(zxid, new byte[] {0, (byte) Zxid.epoch(zxid), (byte) Zxid.counter(zxid)});
     }
 
-    /** What was committed before the story begins. */
+    /** Returns the transactions committed before the execution starts. */
     List<StoredTxn> committed() {
         return committed.stream().map(Shape::txn).toList();
     }
 
-    /** What a server has. */
+    /** Returns the initial disk of a server. */
     Disk disk(int server) {
         return disks.get(server);
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What can happen next in a {@link SmallWorld}: of itself, or as a fault. */
+/** Enumerates the possible next events in a {@link SmallWorld}, both normal events and faults. */
 final class SmallChoices {
     private final SmallWorld world;
 
@@ -16,7 +16,7 @@ final class SmallChoices {
         this.world = world;
     }
 
-    /** What can happen of itself, in the order in which it does without a fault. */
+    /** Returns the possible normal events in their default order. */
     List<Action> usual() {
         List<Action> actions = new ArrayList<>();
         world.links().forEach((number, link) -> {
@@ -70,7 +70,7 @@ final class SmallChoices {
         return end.snapshot() != SmallLink.Snapshot.STORED || next instanceof Item.Closed;
     }
 
-    /** What happens once nothing else does; {@code null} when all is as it should be, for ever. */
+    /** Returns the event to run when no other is pending, or {@code null} if the ensemble has converged. */
     @Nullable
     Action last() {
         if (anyHeld()) {
@@ -105,7 +105,7 @@ final class SmallChoices {
         return leaders == 1 && world.isWritten();
     }
 
-    /** What a fault can do instead: {@code usual} first, in another order, or worse. */
+    /** Returns the alternatives to the default event: the other events of {@code usual}, and faults. */
     List<Action> deviations(List<Action> usual, boolean mayCrash, boolean mayIsolate) {
         List<Action> actions = new ArrayList<>();
         for (int i = 0; i < usual.size(); i++) {

@@ -13,29 +13,29 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What a server has durably, and what was asked of its disk and is not done yet, oldest first.
+ * An abstract disk: a server's durable state and its pending operations, oldest first.
  *
- * <p>No storage that ships, and not the simulated disk under one: the search tells each state of all servers once, so it has to see that two
- * states are the same and to count what a loss of power can leave. Of a few actions, each done or not, that is a handful. Of the bytes of a
- * file it would be thousands for each action, all different and all meaning the same. The seeds run those bytes.
+ * <p>The explorer visits each state once, so it must recognize equal states and enumerate the outcomes of power loss.
+ * With whole operations there are only a few outcomes. A production storage on a simulated disk would yield thousands
+ * of distinct but equivalent byte states for each operation; the seeded simulation covers those.
  */
 final class SmallDisk {
     private final Deque<Work> asked = new ArrayDeque<>();
     private List<StoredTxn> txns;
     private Epochs epochs;
     private Unsynced unsynced = Unsynced.NO;
-    /** What is up to here stands in a snapshot, and not in the log. */
+    /** Transactions up to this zxid are in a snapshot, not in the log. */
     private long beginsAfter;
 
     private boolean held;
 
     /**
-     * Something asked of the disk.
+     * A pending disk operation.
      *
-     * @param what for transcripts
-     * @param groups whether it is done together with its like, so that a crash may find several of them done
-     * @param change what it changes on the disk
-     * @param done what follows
+     * @param what its description in transcripts
+     * @param groups whether it is batched with similar operations, so that several may survive a crash
+     * @param change its effect on the disk
+     * @param done the completion callback
      */
     record Work(String what, boolean groups, Runnable change, Runnable done) {}
 
@@ -100,7 +100,7 @@ final class SmallDisk {
             }
         }
         History history = new History(beginsAfter, lastZxid(), epochEnds);
-        // The operator says only once that all begin with nothing.
+        // The operator declares only once that all servers start empty.
         EmptyVote emptyVote =
                 epochs.current() == 0 && history.lastZxid() == 0 ? EmptyVote.ALWAYS : EmptyVote.AMONG_EMPTY;
         return new StoredState(epochs.accepted(), epochs.current(), history, emptyVote, unsynced);
@@ -120,7 +120,7 @@ final class SmallDisk {
         held = nowHeld;
     }
 
-    /** How many of the things asked a loss of power may find done: those that are done together, or one. */
+    /** Returns how many pending operations may survive power loss: a whole batch, or a single operation. */
     int unsynced() {
         int count = 0;
         for (Work work : asked) {
@@ -132,7 +132,7 @@ final class SmallDisk {
         return count;
     }
 
-    /** The power goes, and so many of the things asked were done. */
+    /** Simulates a power loss that the given number of pending operations survive. */
     void crash(int kept) {
         for (int i = 0; i < kept; i++) {
             asked.removeFirst().change().run();

@@ -7,11 +7,13 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of a learner (end 0) with its leader (end 1): what is on its way to each end, oldest first. */
+/**
+ * A connection between a learner (end 0) and its leader (end 1), with the items in flight to each end, oldest first.
+ */
 final class SmallLink {
-    /** The end of a learner. */
+    /** The index of the learner's end. */
     static final int LEARNER = 0;
-    /** The end of a leader. */
+    /** The index of the leader's end. */
     static final int LEADER = 1;
 
     private final End[] ends;
@@ -35,7 +37,7 @@ final class SmallLink {
             return server;
         }
 
-        /** What the server calls the link. */
+        /** Returns the server's id for this link. */
         long name() {
             return name;
         }
@@ -65,14 +67,14 @@ final class SmallLink {
         }
     }
 
-    /** How far a snapshot is that an end takes from its link. */
+    /** The progress of a snapshot that an end is receiving. */
     enum Snapshot {
         NONE,
         AWAITED,
         STORED
     }
 
-    /** What is on its way. */
+    /** An item in flight. */
     sealed interface Item {
         /** A message. */
         record Message(QuorumMessage message) implements Item {}
@@ -86,7 +88,7 @@ final class SmallLink {
         /** A snapshot that is still to be read. */
         record SnapshotToRead(long atLeast) implements Item {}
 
-        /** The end. */
+        /** The end of the stream. */
         record Closed() implements Item {}
     }
 
@@ -98,7 +100,7 @@ final class SmallLink {
         return ends[number];
     }
 
-    /** The number of a server's end that goes by a name, -1 when there is none. */
+    /** Returns the index of the server's end with the given link id, or -1 if there is none. */
     int endOf(int server, long name) {
         for (int i = 0; i < 2; i++) {
             if (ends[i].server == server && ends[i].name == name && ends[i].open) {
@@ -112,21 +114,21 @@ final class SmallLink {
         return ends[0].server == server || ends[1].server == server;
     }
 
-    /** Something goes from one end to the other. */
+    /** Sends an item to the other end. */
     void send(int from, Item item) {
         if (ends[1 - from].open && !severed) {
             ends[1 - from].arriving.addLast(item);
         }
     }
 
-    /** One end goes away; what it has sent still arrives. */
+    /** Closes one end. Items that it has already sent are still delivered. */
     void close(int end) {
         ends[end].open = false;
         ends[end].arriving.clear();
         send(end, new Item.Closed());
     }
 
-    /** What is on its way to an end is lost, and all that is sent from now on; the end hears no more than that, or not even that. */
+    /** Drops the items in flight to an end and all future items. The end may or may not detect the disconnection. */
     void cut(int end, boolean noticed) {
         severed = true;
         ends[end].arriving.clear();
@@ -139,7 +141,7 @@ final class SmallLink {
         return !ends[0].open && !ends[1].open;
     }
 
-    /** What comes next to an end, {@code null} when nothing does. */
+    /** Returns the next item for an end, or {@code null} if there is none. */
     @Nullable
     Item next(int end) {
         return ends[end].arriving.peekFirst();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What must hold in every state of a {@link SmallWorld}: the rules of {@code check}, where disks are lists. */
+/** The invariants of the {@code check} package, adapted to the abstract disks of a {@link SmallWorld}. */
 final class SmallRules {
     private final SmallWorld world;
     private final List<StoredTxn> committed;
@@ -19,7 +19,7 @@ final class SmallRules {
     private final Map<Long, String> leaders = new TreeMap<>();
     /** The last zxid of the history that the candidate for an epoch began with. */
     private final Map<Long, Long> offered = new TreeMap<>();
-    /** The same, of those who led it. */
+    /** The same, for the servers that became leader. */
     private final Map<Long, Long> beginnings = new TreeMap<>();
 
     private final long[] promised = new long[SmallWorld.SERVERS];
@@ -37,7 +37,7 @@ final class SmallRules {
         return committed;
     }
 
-    /** I1 and I11: one leader an epoch, and it has everything that ever counted before. */
+    /** Checks I1 and I11: each epoch has one leader, which has all previously committed transactions. */
     void leads(SmallServer server, long epoch) {
         beginnings.putIfAbsent(epoch, server.lastZxid());
         String leader = server.id() + "/" + server.starts();
@@ -54,7 +54,7 @@ final class SmallRules {
         }
     }
 
-    /** I2: what is promised was never more, and a loss of power does not take it back. */
+    /** Checks I2: the accepted epoch never decreases and survives power loss. */
     void promises(SmallServer server, long epoch) {
         int index = (int) server.id() - 1;
         require(
@@ -69,7 +69,7 @@ final class SmallRules {
                         + server.disk().epochs());
     }
 
-    /** I2: nor does a start. */
+    /** Checks I2: a restart does not lower the accepted epoch. */
     void starts(SmallServer server) {
         long accepted = server.disk().epochs().accepted();
         int index = (int) server.id() - 1;
@@ -80,12 +80,12 @@ final class SmallRules {
                         + promised[index]);
     }
 
-    /** A leader proposes. */
+    /** Records a proposal. */
     void proposes(StoredTxn txn) {
         proposed.put(txn.zxid(), txn);
     }
 
-    /** I4. */
+    /** Checks I4: the log has no gap. */
     void appends(SmallServer server, long previous, long zxid) {
         require(
                 History.follows(zxid, previous),
@@ -93,12 +93,12 @@ final class SmallRules {
                 () -> "server " + server.id() + " logs " + Zxid.text(zxid) + " after " + Zxid.text(previous));
     }
 
-    /** The history that NEWLEADER stands for begins with what its leader has. */
+    /** Records the leader's last zxid as the history that NEWLEADER refers to. */
     void offers(SmallServer server, long epoch) {
         offered.putIfAbsent(epoch, server.lastZxid());
     }
 
-    /** I7 and I8: who answers NEWLEADER has the epoch's history and the epoch, durably. */
+    /** Checks I7 and I8: a server that acknowledges NEWLEADER durably holds the epoch and its initial history. */
     void answers(SmallServer server, long epoch) {
         long end = offered.getOrDefault(epoch, 0L);
         boolean there = end == 0 || server.disk().txns().stream().anyMatch(txn -> txn.zxid() == end);
@@ -113,7 +113,7 @@ final class SmallRules {
                         + server.disk().epochs());
     }
 
-    /** I10. */
+    /** Checks I10: truncated transactions are gone. */
     void truncated(SmallServer server, long zxid) {
         require(
                 server.disk().lastZxid() <= zxid,
@@ -123,8 +123,9 @@ final class SmallRules {
     }
 
     /**
-     * A server learns that the transaction at a place of its history counts. I3: the others have the same there; I5: when it is news, a
-     * quorum has it durably; I6: the server itself has; I11b: some leader has proposed just that, and every later one begins with it.
+     * Checks a transaction that a server applies at the given position. I3: all servers have the same one there. I5: it
+     * is durable on a quorum when first applied. I6: it is durable on this server. I11b: a leader proposed exactly this
+     * transaction, and every later leader starts with it.
      */
     void applies(SmallServer server, int place, StoredTxn txn) {
         require(server.disk().holds(txn), "I6", () -> applies(server, txn) + ", which it does not have durably");
@@ -158,7 +159,7 @@ final class SmallRules {
         return "server " + server.id() + " applies " + Zxid.text(txn.zxid());
     }
 
-    /** I10: a snapshot holds what counts, and nothing else. */
+    /** Checks I10: a snapshot contains only committed transactions. */
     void installs(SmallServer server, List<StoredTxn> txns) {
         for (int i = 0; i < txns.size(); i++) {
             long zxid = txns.get(i).zxid();
@@ -177,7 +178,7 @@ final class SmallRules {
         }
     }
 
-    /** What the rules remember is part of a state: what comes may break them or not. */
+    /** Hashes the checker's own state, which affects whether later events are violations. */
     long fingerprint(Fingerprint fingerprint) {
         long hash = fingerprint.of(List.of(leaders, offered, beginnings), 0);
         for (long epoch : promised) {

@@ -18,7 +18,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One of the servers of a {@link SmallWorld}: the real core, a {@link SmallDisk}, and for a state the list of what it has applied. */
+/**
+ * A server in a {@link SmallWorld}: the production ZAB core, a {@link SmallDisk}, and a list of applied transactions as
+ * its state.
+ */
 final class SmallServer implements ZabEffects {
     private final SmallWorld world;
     private final long id;
@@ -35,7 +38,7 @@ final class SmallServer implements ZabEffects {
     private long aheadMillis;
     private @Nullable Dial dial;
 
-    /** A connection that is being made. */
+    /** A connection attempt in progress. */
     record Dial(long name, long target) {}
 
     SmallServer(SmallWorld world, long id, SmallDisk disk) {
@@ -73,12 +76,12 @@ final class SmallServer implements ZabEffects {
         dial = null;
     }
 
-    /** A name for a link that another server has dialed. */
+    /** Allocates an id for an incoming link. */
     long nextLink() {
         return ++links;
     }
 
-    /** Whether its state is all that counts, and its history no more than that. */
+    /** Returns whether the server has applied exactly this many transactions and has no others. */
     boolean hasApplied(int count) {
         return applied == count && memory.size() == count;
     }
@@ -89,7 +92,7 @@ final class SmallServer implements ZabEffects {
         }
     }
 
-    // ---- life
+    // ---- lifecycle
 
     void start() {
         starts++;
@@ -120,7 +123,7 @@ final class SmallServer implements ZabEffects {
         return running;
     }
 
-    /** Something happens to it, and then whatever that brings about at once. */
+    /** Handles an event and its immediate consequences. */
     void enter(Runnable event) {
         try {
             event.run();
@@ -141,7 +144,7 @@ final class SmallServer implements ZabEffects {
         return world.nowMillis() + aheadMillis;
     }
 
-    /** How long it is until it has to be told the time. */
+    /** Returns the time until the server's next deadline. */
     long waitMillis() {
         long deadline = node().nextDeadlineMillis();
         return deadline == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, deadline - nowMillis());
@@ -156,7 +159,7 @@ final class SmallServer implements ZabEffects {
         enter(() -> node().tick(nowMillis()));
     }
 
-    // ---- what clients do
+    // ---- client requests
 
     void propose(int number) {
         long zxid = proposedZxid + 1;
@@ -169,7 +172,7 @@ final class SmallServer implements ZabEffects {
         });
     }
 
-    // ---- what comes over links
+    // ---- link events
 
     void received(long link, QuorumMessage message) {
         if (message instanceof QuorumMessage.LeaderInfo info) {
@@ -185,7 +188,7 @@ final class SmallServer implements ZabEffects {
 
     @Override
     public void connectElection(long serverId) {
-        // Election ports find each other as soon as they can.
+        // Election links are established as soon as possible.
     }
 
     @Override
@@ -232,7 +235,7 @@ final class SmallServer implements ZabEffects {
         world.send(id, link, new SmallLink.Item.SnapshotToRead(atLeastZxid));
     }
 
-    /** The committed part of its state, if that is new enough; {@code null} when there is none. */
+    /** Returns the committed state if it is recent enough, otherwise {@code null}. */
     @Nullable
     List<StoredTxn> snapshot(long atLeast) {
         List<StoredTxn> state = List.copyOf(memory.subList(0, applied));

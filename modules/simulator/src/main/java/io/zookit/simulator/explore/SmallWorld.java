@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three servers, two transactions, and everything that is on its way between them and their disks. Nothing happens by itself: the code that
- * explores it chooses one {@link Action} after the other.
+ * The model that the explorer searches: three servers, two transactions, and all pending messages and disk operations.
+ * It advances only when the explorer applies an {@link Action}.
  */
 final class SmallWorld {
     static final int SERVERS = 3;
@@ -27,7 +27,7 @@ final class SmallWorld {
     private static final int INIT_LIMIT_TICKS = 20;
     private static final int SYNC_LIMIT_TICKS = 8;
     private static final int PAUSE_MILLIS = 3 * TICK_MILLIS * (INIT_LIMIT_TICKS + SYNC_LIMIT_TICKS);
-    /** Added to what a loss of power keeps of a disk: what the server has sent is lost too. */
+    /** A flag added to a crash action's argument: the messages that the server has sent are lost too. */
     static final int LOSES_SENT = 8;
 
     private final @Nullable Consumer<String> listener;
@@ -91,7 +91,7 @@ final class SmallWorld {
         }
     }
 
-    // ---- what servers ask for
+    // ---- called by the servers
 
     void sendVote(long from, long to, ElectionNotification vote) {
         if (linked[(int) from][(int) to]) {
@@ -143,7 +143,7 @@ final class SmallWorld {
         }
     }
 
-    // ---- what there is
+    // ---- queries
 
     Map<Integer, SmallLink> links() {
         return links;
@@ -157,7 +157,7 @@ final class SmallWorld {
         return votes[from][to] != null;
     }
 
-    /** Whether two servers run, and nothing stands between them. */
+    /** Returns whether two servers are up and can reach each other. */
     boolean reach(int one, int other) {
         return server(one).isUp() && server(other).isUp() && isolated != one && isolated != other;
     }
@@ -167,12 +167,12 @@ final class SmallWorld {
         return isolated;
     }
 
-    /** Whether clients have written all that they want to. */
+    /** Returns whether clients have submitted all their writes. */
     boolean isWritten() {
         return written == TRANSACTIONS;
     }
 
-    // ---- what happens
+    // ---- events
 
     void happen(Action action) {
         if (listener != null) {
@@ -243,7 +243,7 @@ final class SmallWorld {
         }
     }
 
-    /** What a leader has to read from its disk takes its place among what it sends. */
+    /** Replaces a leader's pending disk read with its result, keeping the order of the messages. */
     private void read(SmallLink link, int learner) {
         End from = link.end(1 - learner);
         Item item = link.end(learner).arriving().removeFirst();
@@ -380,7 +380,7 @@ final class SmallWorld {
         }
     }
 
-    /** What was cut without notice is noticed now. */
+    /** Ends the partition. Servers now detect the links that were cut silently. */
     private void heal() {
         for (SmallLink link : links.values()) {
             if (link.isOf(isolated)) {

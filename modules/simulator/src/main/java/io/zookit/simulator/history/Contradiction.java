@@ -5,23 +5,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What is wrong with a history that is not linearizable, short enough to read: the first answer that nothing can explain, and what was
- * asked and answered before it.
+ * A short counterexample from a history that is not linearizable: the first response that no ordering explains, and the
+ * operations before it.
  *
- * <p>A history that was possible up to an instant stays so when it is cut there: what had not been answered then is taken as unanswered.
- * So the instant is found by halving.
+ * <p>Every prefix of a linearizable history is linearizable if its pending operations are treated as having no
+ * response, so the first failure is found by binary search.
  *
- * @param impossible the operation whose answer cannot be
- * @param before what ended before it, or had begun and was not answered, the newest last; at most as many as were asked for
- * @param <I> questions
- * @param <O> answers
+ * @param impossible the operation whose response cannot be explained
+ * @param before a limited number of operations that had completed or were pending by then, oldest first
+ * @param <I> the request type
+ * @param <O> the response type
  */
 public record Contradiction<I, O>(Operation<I, O> impossible, List<Operation<I, O>> before) {
     /**
-     * Finds it.
+     * Finds the counterexample.
      *
-     * @param history one that the checker does not find linearizable
-     * @param beforeMax how many operations before the impossible one are kept
+     * @param history a history that the checker does not find linearizable
+     * @param beforeMax the maximum number of preceding operations to keep
      */
     public static <S, I, O> Contradiction<I, O> of(
             LinearizabilityChecker checker,
@@ -60,7 +60,10 @@ public record Contradiction<I, O>(Operation<I, O> impossible, List<Operation<I, 
         return cut;
     }
 
-    /** One line for each operation; times are in the unit of the history's clock, counted from the impossible operation's begin. */
+    /**
+     * Formats one line per operation. Times are in the history's unit, relative to the start of the impossible
+     * operation.
+     */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -9,47 +9,47 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a history is linearizable: whether each operation can be thought to happen at one instant between its begin and
- * its end, so that the object gives exactly these answers one after the other.
+ * Decides whether a history is linearizable, that is, whether each operation can be assigned an instant between its
+ * start and its end such that sequential execution produces the observed responses.
  *
- * <p>The method is the one of Wing and Gong with the memory of Lowe: try, in the order of the clock, each operation that no other
- * one has to precede; remember each pair of (set of operations done, state) and never look at it twice; go back where nothing fits.
- * Time is linear for most histories that are linearizable, and exponential in the number of overlapping operations in the worst
- * case, so the number of looked-at pairs is bounded.
+ * <p>Uses the Wing and Gong algorithm with Lowe's memoization. It tries, in time order, each operation that no other
+ * must precede, backtracks on a mismatch, and visits each pair of completed operations and state only once. The time is
+ * linear for most linearizable histories, but exponential in the number of overlapping operations in the worst case, so
+ * the number of visited pairs is limited.
  *
- * <p>One history is one object. Histories of several independent objects (znodes) are checked one by one, which is as good:
- * linearizability is local.
+ * <p>A history covers one object. Linearizability is a local property, so independent objects (znodes) can be checked
+ * separately.
  */
 public final class LinearizabilityChecker {
     private final int configurationsMax;
 
     /**
-     * A checker.
+     * Creates a checker.
      *
-     * @param configurationsMax how many pairs of (operations done, state) it looks at before it gives up
+     * @param configurationsMax the number of pairs of completed operations and state to visit before giving up
      */
     public LinearizabilityChecker(int configurationsMax) {
         this.configurationsMax = configurationsMax;
     }
 
     /**
-     * Checks one history of one object.
+     * Checks the history of one object.
      *
-     * @param model what the object does
+     * @param model the object's sequential specification
      * @param history the operations in any order; may be empty
      */
     public <S, I, O> Verdict check(SequentialModel<S, I, O> model, List<Operation<I, O>> history) {
         return new Search<>(model, history).run();
     }
 
-    /** A begin or an end in the list of all of them by time; the ends of unanswered operations stand last. */
+    /** The start or end of an operation in a time-ordered list. The ends of operations without a response come last. */
     private static final class Moment {
         private final int operation;
         private final boolean begin;
         private final long time;
         private Moment previous = this;
         private Moment next = this;
-        /** Of a begin: the end of the same operation. */
+        /** For a start, the end of the same operation. */
         private Moment end = this;
 
         private Moment(int operation, boolean begin, long time) {
@@ -110,7 +110,8 @@ public final class LinearizabilityChecker {
                 moments[2 * i + 1] = begin.end;
                 answeredLeft += operation.isUnanswered() ? 0 : 1;
             }
-            // At the same instant all begins stand before all ends: two operations that touch overlap, to be lenient.
+            // At equal times, starts sort before ends, so that adjacent operations are leniently treated as
+            // overlapping.
             Arrays.sort(moments, (a, b) -> {
                 int byTime = Long.compare(a.time, b.time);
                 return byTime != 0 ? byTime : Boolean.compare(b.begin, a.begin);
@@ -135,8 +136,7 @@ public final class LinearizabilityChecker {
                     state = after;
                     moment = head.next;
                 } else {
-                    // An end of something not yet done: nothing after it may come first, so an earlier choice was
-                    // wrong.
+                    // This ends an operation that is not yet linearized. Nothing later may precede it, so backtrack.
                     if (choices.isEmpty()) {
                         return Verdict.NOT_LINEARIZABLE;
                     }
@@ -149,7 +149,7 @@ public final class LinearizabilityChecker {
             return Verdict.LINEARIZABLE;
         }
 
-        /** The state after an operation, {@code null} when it does not fit here or this was tried before. */
+        /** Returns the state after an operation, or {@code null} if it does not fit here or was already tried. */
         private @Nullable S tryNow(Moment moment, S state) {
             Operation<I, O> operation = history.get(moment.operation);
             S after = model.step(state, operation.input(), operation.output());

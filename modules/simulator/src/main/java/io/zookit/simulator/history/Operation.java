@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation of one client on one object.
  *
- * @param client who asked, for messages only
- * @param begin when it was asked; any clock that all clients of the history share
- * @param end when the answer came, after {@code begin}; {@link #NEVER} when none came, so that the operation may take effect at
- *     any time after its begin, or not at all
- * @param input what was asked
- * @param output what was answered, {@code null} exactly when no answer came
- * @param <I> questions
- * @param <O> answers
+ * @param client the client, used only in messages
+ * @param begin the time of the request, on any clock that all clients of the history share
+ * @param end the time of the response, after {@code begin}; or {@link #NEVER} if there was none, in which case the
+ *     operation may take effect at any time after its start, or never
+ * @param input the request
+ * @param output the response, {@code null} if and only if there was none
+ * @param <I> the request type
+ * @param <O> the response type
  */
 public record Operation<I, O>(
         long client,
@@ -24,14 +24,14 @@ public record Operation<I, O>(
     /** The end of an operation whose outcome is not known. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Checks the record. */
+    /** Validates the arguments. */
     public Operation {
         Check.state(begin < end, "an operation ends after its begin");
         Check.state(
                 (output == null) == (end == NEVER), "an operation without an answer never ends, and only such a one");
     }
 
-    /** An operation that was asked and never answered. */
+    /** Creates an operation that received no response. */
     public static <I, O> Operation<I, O> unanswered(long client, long begin, I input) {
         return new Operation<>(client, begin, NEVER, input, null);
     }

@@ -3,23 +3,23 @@ package io.zookit.simulator.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one object does when its operations come one after the other. Pure: the same arguments give the same answer.
+ * The sequential specification of an object. Implementations must be pure functions.
  *
- * @param <S> states, immutable, with {@code equals} and {@code hashCode}
- * @param <I> questions
- * @param <O> answers
+ * @param <S> the state type, immutable and with {@code equals} and {@code hashCode}
+ * @param <I> the request type
+ * @param <O> the response type
  */
 public interface SequentialModel<S, I, O> {
     /** The state before the first operation. */
     S initial();
 
     /**
-     * One operation.
+     * Applies one operation.
      *
-     * @param state the state before it
-     * @param input what is asked
-     * @param output what was answered, {@code null} when that is not known: then any answer will do
-     * @return the state after it, {@code null} when the operation cannot have given this answer in this state
+     * @param state the state before the operation
+     * @param input the request
+     * @param output the response, or {@code null} if it is unknown and any response is acceptable
+     * @return the next state, or {@code null} if this response is impossible in this state
      */
     @Nullable
     S step(S state, I input, @Nullable O output);

@@ -1,11 +1,11 @@
 package io.zookit.simulator.history;
 
-/** What a check of a history found. */
+/** The result of a linearizability check. */
 public enum Verdict {
-    /** There is an order of the operations that explains every answer and agrees with the clock. */
+    /** An order of the operations exists that explains every response and respects real time. */
     LINEARIZABLE,
-    /** There is none. */
+    /** No such order exists. */
     NOT_LINEARIZABLE,
-    /** The search was given up at its bound; nothing is known. */
+    /** The search reached its limit without a result. */
     UNDECIDED
 }

@@ -3,11 +3,11 @@ package io.zookit.simulator.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One znode as an object: it is there or not, with data and a version. Questions and answers are those of a client, reduced to
- * what one znode decides.
+ * The sequential model of one znode: its existence, data and version. Requests and responses are reduced to the parts
+ * that depend on this znode alone.
  */
 public final class ZnodeModel implements SequentialModel<ZnodeModel.State, ZnodeModel.Question, ZnodeModel.Answer> {
-    /** A model of a znode that is not there at first. */
+    /** Creates the model of a znode that does not exist initially. */
     public ZnodeModel() {}
 
     /**
@@ -18,39 +18,39 @@ public final class ZnodeModel implements SequentialModel<ZnodeModel.State, Znode
      */
     public record State(@Nullable String value, int version) {}
 
-    /** What a client asks. */
+    /** A client request. */
     public sealed interface Question {
-        /** A new znode with this data. */
+        /** Creates the znode with the given data. */
         record Create(String value) implements Question {}
 
-        /** New data, if the version is this one; -1 takes any. */
+        /** Sets the data if the version matches; -1 matches any version. */
         record SetData(String value, int version) implements Question {}
 
-        /** The end of the znode, if the version is this one; -1 takes any. */
+        /** Deletes the znode if the version matches; -1 matches any version. */
         record Delete(int version) implements Question {}
 
         /** A read that has to see the latest state: one that follows a sync. */
         record Read() implements Question {}
     }
 
-    /** What a client hears. */
+    /** A response to a client. */
     public sealed interface Answer {
-        /** It was done. */
+        /** The operation succeeded. */
         record Done() implements Answer {}
 
-        /** A version: of a SetData that was done. */
+        /** A SetData succeeded with this new version. */
         record DoneWith(int version) implements Answer {}
 
-        /** What was read. */
+        /** The result of a read. */
         record Value(String value, int version) implements Answer {}
 
         /** There is no such znode. */
         record NoNode() implements Answer {}
 
-        /** There is one already. */
+        /** The znode already exists. */
         record NodeExists() implements Answer {}
 
-        /** The version is another. */
+        /** The version does not match. */
         record BadVersion() implements Answer {}
     }
 

@@ -1,8 +1,8 @@
 /**
- * Was what the clients saw possible? {@link io.zookit.simulator.history.Operation operations} with their begin and end go through
- * a {@link io.zookit.simulator.history.LinearizabilityChecker}, against a
- * {@link io.zookit.simulator.history.SequentialModel} of one object. Knows nothing of the simulator: histories of real clients
- * are checked the same way.
+ * Linearizability checking. A {@link io.zookit.simulator.history.LinearizabilityChecker} checks timed
+ * {@link io.zookit.simulator.history.Operation operations} against the
+ * {@link io.zookit.simulator.history.SequentialModel} of one object. The package is independent of the simulator, and
+ * also checks the histories of real clients.
  */
 @NullMarked
 package io.zookit.simulator.history;

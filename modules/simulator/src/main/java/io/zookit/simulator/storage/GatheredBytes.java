@@ -5,13 +5,13 @@ import io.zookit.model.Check;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.QuorumMessage;
 
-/** Keeps the bytes of a stream together. Who wants its packets as well overrides {@link #write}. */
+/** Collects the raw bytes of a transfer. Override {@link #write} to receive its packets too. */
 public class GatheredBytes implements TransferOutput {
     private static final int FIRST_BYTES = 256;
 
     private final JuteWriter writer = new JuteWriter(FIRST_BYTES);
 
-    /** Nothing yet. */
+    /** Creates an empty buffer. */
     public GatheredBytes() {}
 
     @Override
@@ -26,11 +26,11 @@ public class GatheredBytes implements TransferOutput {
 
     @Override
     public final void flushIfLarge() {
-        // The bytes stay together.
+        // Keep the bytes in one buffer.
     }
 
     @Override
     public final void flush() {
-        // The bytes stay together.
+        // Keep the bytes in one buffer.
     }
 }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server keeps in its storage, as the checkers look at it. What was read is remembered, since they ask for it all the time; whatever a
- * crash leaves is read anew.
+ * The checkers' view of a server's stored data. Reads are cached because the checkers repeat them constantly. Data that
+ * survives a crash is read again.
  */
 public final class KeptData {
     private final Storage storage;
@@ -28,9 +28,7 @@ public final class KeptData {
     private long snapshotZxid;
     private long durableZxid;
 
-    /**
-     * @param storage is open
-     */
+    /** @param storage an open storage */
     public KeptData(Storage storage) {
         this.storage = storage;
         this.history = new StoredHistory(storage);
@@ -38,9 +36,9 @@ public final class KeptData {
     }
 
     /**
-     * What a server would find that starts now: it completes what a crash has interrupted.
+     * Returns the data that a starting server would find, after completing any work that a crash interrupted.
      *
-     * @param storage is open, and belongs to no server
+     * @param storage an open storage that no server is using
      */
     public static KeptData afterStart(Storage storage) {
         new StoredHistory(storage).finishInstallation();
@@ -48,9 +46,9 @@ public final class KeptData {
     }
 
     /**
-     * Reads everything. A damaged part that nothing has asked for yet is found then.
+     * Reads all data, to detect corruption in parts that have not been accessed.
      *
-     * @param configured the members that the configuration names
+     * @param configured the membership in the configuration
      */
     public void readAll(Membership configured) {
         members(configured);
@@ -69,15 +67,15 @@ public final class KeptData {
         return known;
     }
 
-    /** Whether a synchronisation of a server without data was begun and not completed. */
+    /** Returns whether the synchronization of an empty server was started but not completed. */
     public boolean isUnsynced() {
         return history.unsynced() == Unsynced.YES;
     }
 
     /**
-     * The members that a server would go by.
+     * Returns the membership that a server would use.
      *
-     * @param configured those that its configuration names
+     * @param configured the membership in the configuration
      */
     public StoredMembership.Recovered members(Membership configured) {
         StoredMembership stored = new StoredMembership(storage);
@@ -168,7 +166,7 @@ public final class KeptData {
         return snapshotZxid >= txn.zxid();
     }
 
-    /** Looks for one transaction without reading all the others. */
+    /** Looks up one transaction without reading the whole log. */
     private boolean isInLog(StoredTxn txn) {
         if (txn.zxid() > loggedZxid()) {
             return false;
@@ -180,17 +178,17 @@ public final class KeptData {
         }
     }
 
-    /** Whether a loss of power would for certain leave the history up to a transaction. */
+    /** Returns whether the history up to the zxid is certain to survive power loss. */
     public boolean isDurable(long zxid) {
         return zxid <= durableZxid;
     }
 
-    /** Notes up to where that is so. */
+    /** Records the newest durable zxid. */
     public void durable(long zxid) {
         durableZxid = zxid;
     }
 
-    // ---- what the server does
+    // ---- changes by the server
 
     void appended(long zxid, byte[] record) {
         txns().add(new StoredTxn(zxid, record));
@@ -200,7 +198,7 @@ public final class KeptData {
         txns().removeIf(txn -> txn.zxid() < zxid);
     }
 
-    /** The log was cut after a transaction; 0 when it is empty now, or counts no more beside the snapshot. */
+    /** Records a truncation after the zxid; 0 if the log is now empty or superseded by the snapshot. */
     void cutAfter(long zxid) {
         txns().removeIf(txn -> txn.zxid() > zxid || zxid == 0);
     }

@@ -1,16 +1,16 @@
 package io.zookit.simulator.storage;
 
-/** Hears what a server does with its storage; none of it is durable yet. */
+/** Receives a server's storage changes before they are durable. */
 public interface StorageListener {
-    /** The history is cut after a transaction: where that fails, some of what is newer may be gone. */
+    /** Called before a truncation. If the truncation fails, some transactions after the zxid may be gone. */
     void cutBegins(long zxid);
 
-    /** The history ends with a transaction now; 0 when nothing is left. */
+    /** Called after a truncation, with the new last zxid or 0 if the history is empty. */
     void cutAfter(long zxid);
 
-    /** The epoch that the server takes part in was saved. */
+    /** Called after the current epoch is saved. */
     void epochSaved(long currentEpoch);
 
-    /** It was noted that the server has been given everything. */
+    /** Called after the server is marked as fully synchronized. */
     void synced();
 }

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
-/** The storages that ship, found by the service loader as a server finds them, and made on simulated disks. */
+/**
+ * Finds the production storage plugins through the service loader, as a server does, and creates them on simulated
+ * disks.
+ */
 public final class Storages {
     private static final Path DATA = Path.of("/data");
     private static final Path LOG = Path.of("/log");
@@ -27,10 +30,10 @@ public final class Storages {
     private record Shipped(DiskStorageProvider provider, Settings settings) {}
 
     /**
-     * Finds them.
+     * Finds the storage plugins.
      *
-     * @param loader sees their classes
-     * @param logKilobytes how large a file of the log is made
+     * @param loader the class loader of the plugins
+     * @param logKilobytes the size of a log file
      */
     public Storages(ClassLoader loader, int logKilobytes) {
         for (StorageProvider provider : ServiceLoader.load(StorageProvider.class, loader)) {
@@ -42,16 +45,16 @@ public final class Storages {
         Check.state(!shipped.isEmpty(), "there is a storage on the class path");
     }
 
-    /** The names of all of them, in order. */
+    /** Returns the plugin ids in order. */
     public List<String> ids() {
         return List.copyOf(shipped.keySet());
     }
 
     /**
-     * Makes a storage, not open yet.
+     * Creates an unopened storage.
      *
-     * @param id which one
-     * @param threads makes its threads
+     * @param id the plugin id
+     * @param threads creates the storage's threads
      */
     public Storage create(
             String id, SimulatedDisk disk, ServerClock clock, RandomGenerator random, ThreadFactory threads) {
@@ -62,7 +65,7 @@ public final class Storages {
         return wanted.provider().create(new Surroundings(wanted.settings(), clock, random, threads, DATA, LOG), disk);
     }
 
-    /** What the plugin is given. */
+    /** The plugin's context. */
     private record Surroundings(
             Settings settings,
             ServerClock clock,

@@ -1,9 +1,9 @@
 package io.zookit.simulator.storage;
 
 /**
- * A transaction as the log has it.
+ * A transaction as stored in the log.
  *
  * @param zxid its zxid
- * @param record its bytes; never changed
+ * @param record its bytes, which must not be modified
  */
 public record StoredTxn(long zxid, byte[] record) {}

@@ -14,10 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage of a server that runs. What the server changes is told to {@link KeptData}, which remembers it, and to a listener.
+ * Wraps the storage of a running server, and reports changes to {@link KeptData} and to a listener.
  *
- * <p>It may be in a directory that Apache's server has used: that one leaves its log as it is when it takes in a leader's snapshot. So a log can
- * have a hole, where the snapshot stands.
+ * <p>It can emulate a directory that Apache ZooKeeper has used. Apache keeps its old log when it installs a leader's
+ * snapshot, so the log can have a gap that the snapshot covers.
  */
 public final class WitnessedStorage implements Storage, TransactionLog, SnapshotStore, ValueStore {
     private static final String CURRENT_EPOCH = "currentEpoch";
@@ -27,23 +27,21 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
     private final StorageListener listener;
     private boolean keepsOlderLog;
 
-    /**
-     * @param storage is open
-     */
+    /** @param storage an open storage */
     public WitnessedStorage(Storage storage, KeptData data, StorageListener listener) {
         this.storage = storage;
         this.data = data;
         this.listener = listener;
     }
 
-    /** From here a leader's snapshot leaves the log before it as it is. */
+    /** Keeps the old log from now on when a leader's snapshot is installed. */
     public void keepOlderLog() {
         keepsOlderLog = true;
     }
 
     @Override
     public void open() {
-        // It is open.
+        // The storage is already open.
     }
 
     @Override

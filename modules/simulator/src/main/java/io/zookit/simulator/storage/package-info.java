@@ -1,6 +1,6 @@
 /**
- * What a simulated server keeps, in the storages that ship: {@link io.zookit.simulator.storage.Storages} finds them and puts each on a disk of
- * {@code tck}, {@link io.zookit.simulator.storage.KeptData} is what the checkers see of one.
+ * The storage of simulated servers. {@link io.zookit.simulator.storage.Storages} runs the production plugins on
+ * simulated disks from {@code tck}, and {@link io.zookit.simulator.storage.KeptData} is the checkers' view of the data.
  */
 @NullMarked
 package io.zookit.simulator.storage;

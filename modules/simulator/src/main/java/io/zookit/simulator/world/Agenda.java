@@ -3,7 +3,7 @@ package io.zookit.simulator.world;
 import io.zookit.model.Check;
 import java.util.PriorityQueue;
 
-/** What will happen, in the order of its time; at the same microsecond, in the order in which it was entered. Its clock is the true time. */
+/** The event queue of the simulation, ordered by time and then by insertion. Its clock defines the true time. */
 public final class Agenda {
     private final PriorityQueue<Entry> entries = new PriorityQueue<>(256);
     private long nowMicros;
@@ -18,24 +18,24 @@ public final class Agenda {
     }
 
     /**
-     * Enters something.
+     * Schedules an event.
      *
-     * @param micros how long from now, 0 or more
+     * @param micros the delay, 0 or more
      */
     public void in(long micros, Runnable happening) {
         Check.state(micros >= 0, "nothing happens in the past");
         entries.add(new Entry(nowMicros + micros, nextNumber++, happening));
     }
 
-    /** Enters something at a time; at once when that has passed. */
+    /** Schedules an event at the given time, or immediately if that time has passed. */
     public void at(long timeMicros, Runnable happening) {
         in(Math.max(0, timeMicros - nowMicros), happening);
     }
 
     /**
-     * Lets the next thing happen.
+     * Runs the next event.
      *
-     * @return false when there is nothing more
+     * @return false if the queue is empty
      */
     public boolean step() {
         Entry entry = entries.poll();

@@ -5,8 +5,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
- * A stream of dice. Every subsystem has one of its own, named, so that one more throw in one of them does not change what the
- * others see: a seed stays the same story when a detail is added elsewhere.
+ * A seeded random stream. Each subsystem has its own named stream, so an extra draw in one does not affect the others,
+ * and a seed keeps its behavior when unrelated code changes.
  */
 public final class Chance {
     private static final long GOLDEN = 0x9e37_79b9_7f4a_7c15L;
@@ -14,13 +14,13 @@ public final class Chance {
     private final long seed;
     private final SplittableRandom random;
 
-    /** The stream of a seed. */
+    /** Creates the stream for a seed. */
     public Chance(long seed) {
         this.seed = seed;
         random = new SplittableRandom(seed);
     }
 
-    /** A stream of its own for a part of the world; the same name gives the same stream, whatever was thrown before. */
+    /** Derives an independent stream. The same name always yields the same stream, regardless of earlier draws. */
     public Chance named(String name) {
         long mixed = seed;
         for (int i = 0; i < name.length(); i++) {
@@ -30,47 +30,47 @@ public final class Chance {
         return new Chance(mixed);
     }
 
-    /** True in so many of a hundred cases. */
+    /** Returns true with the given probability in percent. */
     public boolean percent(int times) {
         return times > 0 && random.nextInt(100) < times;
     }
 
-    /** A coin. */
+    /** Returns true or false with equal probability. */
     public boolean coin() {
         return random.nextBoolean();
     }
 
-    /** A number from 0, below {@code bound}. */
+    /** Returns a number from 0 (inclusive) to {@code bound} (exclusive). */
     public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** A number of these, both ends included. */
+    /** Returns a number in the range, including both ends. */
     public long between(long least, long most) {
         return least >= most ? least : random.nextLong(least, most + 1);
     }
 
-    /** One of a list that is not empty. */
+    /** Returns a random element of a non-empty list. */
     public <T> T of(List<T> list) {
         return list.get(random.nextInt(list.size()));
     }
 
-    /** Dice for a part of the world that has its own kind of them. */
+    /** Returns a JDK random generator seeded from this stream. */
     public Random random() {
         return new Random(random.nextLong());
     }
 
-    /** Any number. */
+    /** Returns a random long. */
     public long any() {
         return random.nextLong();
     }
 
     /**
-     * A duration as the world has them: mostly near the least, now and then far above.
+     * Returns a long-tailed duration: usually near the minimum, occasionally far above it.
      *
-     * @param least the shortest, same unit as the result
-     * @param usual added to it in most cases at most
-     * @param most the longest there is
+     * @param least the minimum, in the unit of the result
+     * @param usual the most that is added to the minimum in the usual case
+     * @param most the maximum
      */
     public long duration(long least, long usual, long most) {
         int kind = random.nextInt(32);

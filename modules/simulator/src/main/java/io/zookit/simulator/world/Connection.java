@@ -5,10 +5,10 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection between two machines, as TCP is: each direction in order, nothing lost before the connection is, and then any
- * suffix of what was on its way.
+ * A TCP-like connection between two machines. Each direction is ordered and lossless until the connection breaks, which
+ * loses an arbitrary suffix of the messages in flight.
  *
- * @param <M> messages
+ * @param <M> the message type
  */
 public final class Connection<M> {
     private final Network network;
@@ -21,22 +21,22 @@ public final class Connection<M> {
         accepted = new Direction(acceptor, dialer);
     }
 
-    /** Who hears what arrives at the end that dialed. */
+    /** Sets the receiver at the connecting end. */
     public void dialerHears(Endpoint<M> endpoint) {
         accepted.receiver = endpoint;
     }
 
-    /** Who hears what arrives at the end that was dialed. */
+    /** Sets the receiver at the accepting end. */
     public void acceptorHears(Endpoint<M> endpoint) {
         dialed.receiver = endpoint;
     }
 
-    /** Sends a message; one that is sent into a connection that has ended is lost. */
+    /** Sends a message. It is lost if the connection has ended. */
     public void send(boolean fromDialer, M message) {
         (fromDialer ? dialed : accepted).send(message);
     }
 
-    /** An end closes: it hears nothing more, and the other gets what was on its way and then the end. */
+    /** Closes one end, which receives nothing more. The peer receives the messages in flight and then the close. */
     public void close(boolean fromDialer) {
         Direction out = fromDialer ? dialed : accepted;
         Direction in = fromDialer ? accepted : dialed;
@@ -50,7 +50,7 @@ public final class Connection<M> {
         dialed.goSilent();
     }
 
-    /** The machine at an end has lost its power: the other may get what was on its way, and may never hear of the end. */
+    /** Simulates power loss at one end. The peer may receive the messages in flight, and may never detect the loss. */
     private void vanish(boolean dialer, Chance chance) {
         Direction out = dialer ? dialed : accepted;
         Direction in = dialer ? accepted : dialed;
@@ -63,7 +63,7 @@ public final class Connection<M> {
         }
     }
 
-    /** The process at an end is gone, and perhaps the power of its machine. */
+    /** Simulates the death of the process at one end, with or without power loss. */
     public void die(boolean dialer, boolean powerIsLost, Chance chance) {
         if (powerIsLost) {
             vanish(dialer, chance);
@@ -72,7 +72,7 @@ public final class Connection<M> {
         }
     }
 
-    /** The connection breaks between the two: both lose some suffix, and hear of the end each at its time, or never. */
+    /** Breaks the connection. Each end loses a suffix of its messages, and detects the break independently or never. */
     public void cut(Chance chance) {
         dialed.breakOff(chance);
         accepted.breakOff(chance);
@@ -83,12 +83,12 @@ public final class Connection<M> {
         return dialed.isOver() && accepted.isOver();
     }
 
-    /** Whether a machine has an end of it. */
+    /** Returns whether one end is on the given machine. */
     public boolean touches(int node) {
         return dialed.from == node || dialed.to == node;
     }
 
-    /** Whether it goes between two machines. */
+    /** Returns whether the connection joins the two machines. */
     public boolean joins(int one, int other) {
         return touches(one) && touches(other);
     }
@@ -119,7 +119,7 @@ public final class Connection<M> {
         }
 
         private boolean isOver() {
-            // A silent one is not over: a sender will be told.
+            // A silent direction has not ended, because a sender will still get a reset.
             return dead;
         }
 
@@ -127,7 +127,7 @@ public final class Connection<M> {
             if (!ended && !dead) {
                 enqueue(message, network.latencyMicros(from, to));
             } else if (!resetSent) {
-                // No process is there any more: the sender finds out, sooner or later, because it has sent something.
+                // The receiving process is gone, so the sender eventually gets a reset.
                 resetSent = true;
                 (this == dialed ? accepted : dialed).end(network.resetDelayMicros());
             }

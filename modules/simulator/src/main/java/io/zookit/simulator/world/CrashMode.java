@@ -2,13 +2,13 @@ package io.zookit.simulator.world;
 
 import io.zookit.tck.SimulatedDisk;
 
-/** How a server dies, and what that may leave of what was not synced. */
+/** The kinds of server crash, which differ in how much unsynced data survives. */
 public enum CrashMode {
-    /** The power goes, and nothing is left. */
+    /** Power loss that discards all unsynced data. */
     LOSES_ALL,
-    /** The process dies, the machine does not: everything is left, and no more durable than before. */
+    /** A process crash without power loss. All data remains readable, but unsynced data is still not durable. */
     KEEPS_ALL,
-    /** The power goes, and any set of sectors and of changes of a directory is left. */
+    /** Power loss that keeps an arbitrary subset of the unsynced sectors and directory changes. */
     ADVERSARIAL;
 
     /** The disk that the next process finds. */

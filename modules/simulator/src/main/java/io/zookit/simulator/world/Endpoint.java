@@ -6,9 +6,9 @@ package io.zookit.simulator.world;
  * @param <M> messages
  */
 public interface Endpoint<M> {
-    /** The next message of the other end, in its order. */
+    /** Receives the next message from the peer, in sending order. */
     void received(M message);
 
-    /** The connection has ended. Not told to an end that closed it itself, and never to one whose connection is half open. */
+    /** Called when the connection ends, unless this end closed it or the connection is half-open. */
     void closed();
 }

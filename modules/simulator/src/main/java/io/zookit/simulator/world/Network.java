@@ -3,7 +3,10 @@ package io.zookit.simulator.world;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All wires between machines, numbered from 0: which directions are blocked or slow, and all connections there are. */
+/**
+ * The simulated network between machines, which are numbered from 0. Tracks all connections, and which directions are
+ * blocked or slow.
+ */
 public final class Network {
     private static final int SWEEP_ABOVE = 64;
     private static final long RESET_MICROS_MAX = 3_000_000;
@@ -16,18 +19,18 @@ public final class Network {
     private final List<Connection<?>> connections = new ArrayList<>();
 
     /**
-     * How long messages take, microseconds.
+     * The distribution of message latency, in microseconds.
      *
-     * @param least the shortest time
-     * @param usual added to it in most cases at most
-     * @param most the longest time of a wire that is not slow
+     * @param least the minimum
+     * @param usual the most that is added to the minimum in the usual case
+     * @param most the maximum on a link that is not slowed
      */
     public record Latency(long least, long usual, long most) {}
 
     /**
-     * Wires that all work.
+     * Creates a healthy network.
      *
-     * @param machines how many machines
+     * @param machines the number of machines
      */
     public Network(Agenda agenda, Chance chance, Latency latency, int machines) {
         this.agenda = agenda;
@@ -41,7 +44,10 @@ public final class Network {
         return agenda;
     }
 
-    /** A new connection; who dials is up to the caller, and so is waiting for {@link #latencyMicros} before it is used. */
+    /**
+     * Creates a connection. The caller chooses the connecting end, and must wait for {@link #latencyMicros} before
+     * using it.
+     */
     public <M> Connection<M> connect(int dialer, int acceptor) {
         if (connections.size() > SWEEP_ABOVE) {
             connections.removeIf(Connection::isOver);
@@ -51,7 +57,7 @@ public final class Network {
         return connection;
     }
 
-    /** How long the next message takes from one machine to another, microseconds. */
+    /** Returns the latency of the next message between two machines, in microseconds. */
     public long latencyMicros(int from, int to) {
         long micros = chance.duration(latency.least(), latency.usual(), latency.most());
         return from == to ? micros / 4 + 1 : micros * (1 + slowness[from][to]);
@@ -61,17 +67,17 @@ public final class Network {
         return chance.duration(latency.least(), latency.usual(), 20 * latency.most());
     }
 
-    /** How long it takes to find out that no process is at the other end. */
+    /** Returns the delay before a sender detects that the peer process is gone. */
     long resetDelayMicros() {
         return chance.between(latency.least(), RESET_MICROS_MAX);
     }
 
-    /** Whether nothing gets from one machine to another right now. */
+    /** Returns whether a direction is blocked. */
     public boolean isBlocked(int from, int to) {
         return blocked[from][to];
     }
 
-    /** Lets nothing get from one machine to another; what is on its way waits. */
+    /** Blocks one direction. Messages in flight are held, not lost. */
     public void block(int from, int to) {
         blocked[from][to] = true;
     }
@@ -87,7 +93,7 @@ public final class Network {
         slowness[from][to] = times;
     }
 
-    /** All wires work again, at their usual speed. Connections that broke stay broken. */
+    /** Removes all blocks and slowdowns. Broken connections stay broken. */
     public void heal() {
         for (int from = 0; from < blocked.length; from++) {
             for (int to = 0; to < blocked.length; to++) {

@@ -3,7 +3,8 @@ package io.zookit.simulator.world;
 import io.zookit.spi.ServerClock;
 
 /**
- * The clock of one machine: it goes a little too fast or too slow, and its time of day can jump. The monotonic time never goes back.
+ * The clock of one machine. It runs slightly fast or slow, and its wall time can jump. Its monotonic time never
+ * decreases.
  */
 public final class SkewedClock implements ServerClock {
     private static final long MILLION = 1_000_000;
@@ -13,10 +14,10 @@ public final class SkewedClock implements ServerClock {
     private long jumpMillis;
 
     /**
-     * A clock.
+     * Creates a clock.
      *
-     * @param skewPpm how much too fast, in millionths; negative for too slow
-     * @param offsetMillis how far the time of day is off
+     * @param skewPpm the rate error in parts per million; negative for a slow clock
+     * @param offsetMillis the offset of the wall time
      */
     public SkewedClock(Agenda agenda, long skewPpm, long offsetMillis) {
         this.agenda = agenda;
@@ -35,7 +36,7 @@ public final class SkewedClock implements ServerClock {
         return 1_700_000_000_000L + monotonicMillis() + jumpMillis;
     }
 
-    /** Sets the time of day. */
+    /** Shifts the wall time by the given amount. */
     public void jump(long millis) {
         jumpMillis += millis;
     }

@@ -1,7 +1,8 @@
 /**
- * The world a simulated server lives in: {@link io.zookit.simulator.world.Agenda} is time,
- * {@link io.zookit.simulator.world.Network} the wires, {@link io.zookit.simulator.world.CrashMode} what becomes of a disk when a server
- * dies, {@link io.zookit.simulator.world.Chance} the dice. Knows neither the consensus nor a client.
+ * The simulated environment: time ({@link io.zookit.simulator.world.Agenda}), the
+ * {@link io.zookit.simulator.world.Network}, the effect of crashes on disks
+ * ({@link io.zookit.simulator.world.CrashMode}), and randomness ({@link io.zookit.simulator.world.Chance}). It is
+ * independent of consensus and clients.
  */
 @NullMarked
 package io.zookit.simulator.world;
