@@ -1,11 +1,11 @@
 package io.zookit.http;
 
-/** Whether clients come to a port by TLS. */
+/** Specifies whether a port uses TLS. */
 public enum Encryption {
-    /** None does. */
+    /** The port accepts only plaintext. */
     NONE,
-    /** Each may do as it likes. */
+    /** The port accepts both plaintext and TLS. */
     CHOICE,
-    /** All do. */
+    /** The port requires TLS. */
     ALWAYS
 }

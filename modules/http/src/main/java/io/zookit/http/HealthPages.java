@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code /livez} and {@code /readyz}: 200 for yes and 503 for no, each with a reason. A server that is alive and not ready is to be left
- * alone, and not to be restarted.
+ * Serves the {@code /livez} and {@code /readyz} probes. Each returns 200 on success or 503 on failure, with a reason. A
+ * server that is alive but not ready should not be restarted.
  */
 public final class HealthPages {
     static final String LIVENESS = "/livez";
@@ -19,12 +19,12 @@ public final class HealthPages {
 
     private final WatchedServer server;
 
-    /** The health of a server. */
+    /** Creates the probes for a server. */
     public HealthPages(WatchedServer server) {
         this.server = server;
     }
 
-    /** Answers a request for one of the two; empty for any other. */
+    /** Returns the response to a probe request, or empty for any other path. */
     public Optional<HttpAnswer> answer(HttpRequest request) {
         return switch (request.path()) {
             case LIVENESS -> Optional.of(answer("alive", server.life()));

@@ -5,17 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * An answer.
+ * An HTTP response.
  *
- * @param status such as 200
- * @param headers by name, beside those that each answer has
- * @param body what the client gets
+ * @param status the status code, such as 200
+ * @param headers the headers by name, in addition to those that every response has
+ * @param body the response body
  */
 public record HttpAnswer(int status, Map<String, String> headers, HttpBody body) {
     private static final String CONTENT_TYPE = "Content-Type";
     private static final String UTF_8 = "; charset=utf-8";
 
-    /** Text for people. */
+    /** Returns a plain text response. */
     public static HttpAnswer text(int status, String text) {
         return of(status, "text/plain" + UTF_8, text);
     }
@@ -34,17 +34,17 @@ public record HttpAnswer(int status, Map<String, String> headers, HttpBody body)
         return of(status, "application/json", Json.body(value));
     }
 
-    /** Text of any type. */
+    /** Returns a text response with the given content type. */
     public static HttpAnswer of(int status, String contentType, String text) {
         return of(status, contentType, HttpBody.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** A body of any type and length. */
+    /** Returns a response with the given content type and a body of any length. */
     public static HttpAnswer of(int status, String contentType, HttpBody body) {
         return new HttpAnswer(status, Map.of(CONTENT_TYPE, contentType), body);
     }
 
-    /** The same with a further header. */
+    /** Returns a copy with an additional header. */
     public HttpAnswer with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(name, value);

@@ -3,19 +3,20 @@ package io.zookit.http;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** The body of an answer: bytes that are there, or that are made while they are sent. */
+/** A response body, either held in memory or generated while it is sent. */
 public interface HttpBody {
-    /** How many bytes it has. */
+    /** Returns the length in bytes. */
     long length();
 
     /**
-     * Writes all of it. Called once at most, and not for a client that asks for the head alone.
+     * Writes the whole body. Called at most once, and never for a HEAD request.
      *
-     * @throws IOException when the client has gone, or there is no more to write than this; the client sees an answer that is cut short
+     * @throws IOException if the client has disconnected or the rest cannot be produced; the client then sees a
+     *     truncated response
      */
     void writeTo(OutputStream out) throws IOException;
 
-    /** Bytes that are there. */
+    /** Returns a body with the given bytes. */
     static HttpBody of(byte[] bytes) {
         return new HttpBody() {
             @Override

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values as JSON, in the layout of Apache ZooKeeper's admin server, because scripts search its lines. Values are maps, collections,
- * numbers, booleans, {@code null}, and anything else by its text.
+ * Writes JSON in the layout of Apache ZooKeeper's admin server, because scripts search its output by line. Supports
+ * maps, collections, numbers, booleans and {@code null}; other objects are written as strings.
  */
 public final class Json {
     private static final String INDENT = "  ";
@@ -72,16 +72,14 @@ public final class Json {
         }
     }
 
-    /** A value as text. */
+    /** Returns a value as JSON text. */
     public static String text(@Nullable Object value) {
         Json json = new Json(null);
         json.write(value, "\n");
         return json.text.toString();
     }
 
-    /**
-     * @param newLine begins a line of the object that holds the value
-     */
+    /** @param newLine the line break and indentation of the enclosing object */
     private void write(@Nullable Object value, String newLine) {
         flushAbove(BUFFER_CHARS);
         if (value instanceof Map<?, ?> map) {
@@ -89,7 +87,7 @@ public final class Json {
         } else if (value instanceof Collection<?> list) {
             writeAll(list, newLine);
         } else if (value instanceof Double decimal && !Double.isFinite(decimal)) {
-            // JSON has no such number.
+            // JSON cannot represent NaN or infinity as a number.
             quote(decimal.toString());
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
             text.append(value);
@@ -131,7 +129,7 @@ public final class Json {
             } else if (letter(next) != 0) {
                 text.append('\\').append(letter(next));
             } else if (next < FIRST_PRINTABLE || Character.isSurrogate(next)) {
-                // Half a character would not survive as UTF-8.
+                // An unpaired surrogate cannot be encoded as UTF-8.
                 text.append("\\u").append(HexFormat.of().toHexDigits(next));
             } else {
                 text.append(next);
@@ -140,7 +138,7 @@ public final class Json {
         text.append('"');
     }
 
-    /** What stands for a control character behind a backslash; 0 for one that has no letter. */
+    /** Returns the escape letter for a control character, or 0 if it has none. */
     private static char letter(char control) {
         return switch (control) {
             case '\b' -> 'b';

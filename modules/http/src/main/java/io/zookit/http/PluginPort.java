@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The port of a plugin that people or monitoring systems ask. A server does not depend on being asked: while the port cannot be opened, the log
- * says why and what to do, and the port opens as soon as it can.
+ * The HTTP port of an admin or metrics plugin. The server keeps running if the port cannot be opened: this class logs
+ * the cause and the remedy, and retries until it succeeds.
  */
 public final class PluginPort implements AutoCloseable {
     private static final int RETRY_MILLIS = 5_000;
-    /** How long the end waits for a look-up of a name, which nothing can end early. */
+    /** The time that closing waits for a DNS lookup, which cannot be interrupted. */
     private static final int END_MILLIS = 50;
 
     private final Place place;
@@ -31,42 +31,42 @@ public final class PluginPort implements AutoCloseable {
     private volatile @Nullable TlsPolicy tlsPolicy;
     private volatile @Nullable HttpPort open;
     private volatile @Nullable Thread opener;
-    /** Why it was not opened the last time. Of the thread that tries. */
+    /** The reason for the last failure to open the port. Used only by the thread that attempts it. */
     private String obstacle = "";
 
     /**
-     * Where a port is, and which plugin has it.
+     * The listen address and request timeout of a port.
      *
-     * @param host the address, or a name for it
-     * @param port 0 for any free one
-     * @param requestMillis how long a client may take to send its request
+     * @param host an IP address or host name
+     * @param port the port number, or 0 for any free port
+     * @param requestMillis the time a client has to send its request
      */
     public record Place(String host, int port, long requestMillis) {}
 
     /**
-     * What a port is for.
+     * Describes the purpose of a port, for log messages.
      *
-     * @param what there is, such as {@code admin commands}
-     * @param path where it is
-     * @param remedy which keys to set when the address is taken for good
+     * @param what the service, such as {@code admin commands}
+     * @param path the URL path of the service
+     * @param remedy the keys to set if the address is permanently in use
      */
     public record Offer(String what, String path, String remedy) {}
 
     /**
-     * A port that is not open yet.
+     * Creates a port without opening it.
      *
-     * @param tls what is read when the port takes TLS
-     * @param context of the plugin; monitoring is told of the port's TLS by it
-     * @param log of the plugin
+     * @param tls the TLS settings, read only if the port accepts TLS
+     * @param context the plugin's context, through which the port reports its TLS metrics
+     * @param log the plugin's logger
      */
     public PluginPort(Place place, Encryption encryption, TlsSettings tls, PluginContext context, Logger log) {
         this(place, encryption, tls, context, log, RETRY_MILLIS);
     }
 
     /**
-     * The same with a pace of its own.
+     * Creates a port with a custom retry interval.
      *
-     * @param retryMillis the time between two tries to open it
+     * @param retryMillis the time between attempts to open the port
      */
     PluginPort(
             Place place, Encryption encryption, TlsSettings tls, PluginContext context, Logger log, int retryMillis) {
@@ -88,7 +88,7 @@ public final class PluginPort implements AutoCloseable {
         return policy == null ? Double.NaN : number.applyAsDouble(policy);
     }
 
-    /** Clients that have done without TLS where they had the choice. */
+    /** Returns the number of plaintext connections to a port that also offers TLS. */
     public double plainClients() {
         return metric(TlsPolicy::plaintextConnections);
     }
@@ -126,7 +126,9 @@ public final class PluginPort implements AutoCloseable {
         }
     }
 
-    /** Tries to open it, and answers whether another try is of no use: it is open, or its settings are wrong. */
+    /**
+     * Attempts to open the port. Returns true if no retry is needed, because it is open or its settings are invalid.
+     */
     private boolean isDone(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
         try {
             TlsPolicy policy = tlsPolicy();
@@ -153,7 +155,7 @@ public final class PluginPort implements AutoCloseable {
         return false;
     }
 
-    /** Says once why the port is not open, and once more when it is for another reason. */
+    /** Logs why the port is not open, unless the reason is unchanged. */
     private void tell(Offer offer, String reason) {
         if (!reason.equals(obstacle)) {
             obstacle = reason;
@@ -196,13 +198,13 @@ public final class PluginPort implements AutoCloseable {
         };
     }
 
-    /** Where it listens; {@code null} while it does not. */
+    /** Returns the bound address, or {@code null} while the port is not open. */
     public @Nullable InetSocketAddress address() {
         HttpPort opened = open;
         return opened == null ? null : opened.address();
     }
 
-    /** Cuts off all connections and ends all threads. Idempotent. */
+    /** Closes all connections and stops all threads. Idempotent. */
     @Override
     public void close() {
         HttpPort opened;

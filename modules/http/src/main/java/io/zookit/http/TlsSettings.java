@@ -12,20 +12,22 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * The settings of TLS for a port that people and monitoring systems ask. The standard configuration has other keys for each such port, and says
- * by two switches whether clients show a certificate.
+ * The TLS settings of an admin or metrics port. ZooKeeper's configuration has separate keys for each such port, and
+ * controls client certificates with two boolean settings.
  *
- * @param prefix of the standard keys for stores, versions and cipher suites, such as {@code ssl.quorum.}
- * @param need the switch that says whether clients have to show a certificate
- * @param want the switch that says whether clients are asked for one
+ * @param prefix the prefix of the standard keys for stores, protocols and cipher suites, such as {@code ssl.quorum.}
+ * @param need the setting that makes a client certificate mandatory
+ * @param want the setting that makes the server request a client certificate
  */
 public record TlsSettings(String prefix, Setting need, Setting want) {
     private static final String CLIENT_AUTH = "ssl.clientAuth";
-    /** What the standard configuration lets such a port have in common with others; the rest can be set for it alone. */
+    /**
+     * The settings that ZooKeeper's configuration shares with other ports. The others can be set for this port alone.
+     */
     private static final List<String> STANDARD =
             List.of("ssl.keyStore.", "ssl.trustStore.", "ssl.enabledProtocols", "ssl.ciphersuites");
 
-    /** What the plugin declares beside its own. */
+    /** Returns the TLS settings that the plugin declares in addition to its own. */
     public List<Setting> declared() {
         Stream<Setting> shared = ServerTls.settings(prefix).stream()
                 .filter(setting -> !setting.name().equals(CLIENT_AUTH))
@@ -36,26 +38,26 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
     }
 
     /**
-     * Reads settings and files.
+     * Reads the settings and loads the key and trust stores.
      *
-     * @throws SettingException when they cannot be used; says which, and what is wrong
+     * @throws SettingException if they are invalid; the message names the setting and the problem
      */
     ServerTls open(Settings settings, ServerClock clock) {
         return ServerTls.open(new Translated(settings), clock, prefix);
     }
 
-    /** Says why a handshake has failed, as a clause. */
+    /** Describes a handshake failure, as a clause for a log message. */
     String reason(SSLException failure) {
         return translated(HandshakeFailure.reason(failure, "the client", prefix));
     }
 
-    /** A sentence about settings, with the switches that this port goes by. */
+    /** Rewrites a message about TLS settings to use the keys of this port. */
     private String translated(String text) {
         String without = need.aliases().get(0) + "=false";
         return text.replace(prefix + "clientAuth=want", without).replace(prefix + "clientAuth=none", without);
     }
 
-    /** The settings as {@link ServerTls} knows them. */
+    /** Adapts the settings to the names that {@link ServerTls} expects. */
     private final class Translated implements Settings {
         private final Settings settings;
 
