@@ -1,4 +1,4 @@
-/** Measures servers that speak the ZooKeeper client protocol; needs nothing of them but a port and a process id. */
+/** Benchmarks servers that implement the ZooKeeper client protocol, using only their ports and process ids. */
 module io.zookit.benchmarks {
     requires java.management;
     requires jdk.jfr;

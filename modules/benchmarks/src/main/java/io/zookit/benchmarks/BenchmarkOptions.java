@@ -9,16 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the command line asks for.
+ * The parsed command line.
  *
- * @param mode what is measured
- * @param servers how to start each server, in the order of the table
- * @param scenarios the kinds of load
- * @param rounds how often each scenario is measured on each server
- * @param measured length of one window
- * @param znodes how many znodes the memory trial loads
- * @param directory below it, and so on its disk, the servers keep their data
- * @param chart where the growth trial draws its figures; {@code null} for nowhere
+ * @param mode the benchmark to run
+ * @param servers the command for each server, in table order
+ * @param scenarios the load scenarios
+ * @param rounds the number of measurements of each scenario on each server
+ * @param measured the length of one measurement window
+ * @param znodes the number of znodes that the memory trial loads
+ * @param directory the parent of the servers' data directories, which also selects the disk
+ * @param chart the output file for the growth trial's chart, or {@code null} for none
  */
 record BenchmarkOptions(
         Mode mode,
@@ -62,11 +62,11 @@ record BenchmarkOptions(
 
     private static final String JAVA_OPTIONS = "-Xmx2g -XX:+UseG1GC";
 
-    /** Makes samples fall where the time goes and not at the next safepoint. */
+    /** Avoids safepoint bias in profiler samples. */
     private static final List<String> PROFILE_OPTIONS =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints");
 
-    /** What is measured. */
+    /** The available benchmarks. */
     enum Mode {
         ALL,
         COMPARE,
@@ -93,15 +93,15 @@ record BenchmarkOptions(
         }
     }
 
-    /** The server the others are compared with. */
+    /** Returns the name of the baseline server. */
     String reference() {
         return ServerCommand.APACHE;
     }
 
     /**
-     * Reads the words of the command line.
+     * Parses the command-line arguments.
      *
-     * @throws IllegalArgumentException when one of them is not understood
+     * @throws IllegalArgumentException if an argument is invalid
      */
     static BenchmarkOptions parse(List<String> words, JavaProgram java) {
         Mode mode = Mode.COMPARE;
@@ -203,7 +203,7 @@ record BenchmarkOptions(
                 return number;
             }
         } catch (NumberFormatException notANumber) {
-            // Said below, as for 0.
+            // Reported below, like a value of 0.
         }
         throw new IllegalArgumentException("%s takes a number above 0, not '%s'".formatted(name, value));
     }

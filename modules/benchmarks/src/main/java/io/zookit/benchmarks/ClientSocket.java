@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/** One connection with a session, blocking: opens it and does the slow, unmeasured exchanges, one at a time. */
+/** A blocking connection with a session. Performs the unmeasured setup requests, one at a time. */
 final class ClientSocket implements AutoCloseable {
-    /** Servers give less, 40 seconds, unless {@link ServerSite#LONG_SESSIONS} is in their configuration. */
+    /** Servers cap the timeout at 40 seconds unless configured with {@link ServerSite#LONG_SESSIONS}. */
     private static final int SESSION_TIMEOUT_MILLIS = 600_000;
 
     private static final int LONGEST_WAIT_MILLIS = 60_000;
@@ -37,19 +37,19 @@ final class ClientSocket implements AutoCloseable {
     }
 
     /**
-     * Connects and begins a session.
+     * Connects and creates a session.
      *
-     * @throws IOException when there is no server, or it refuses the session or does not answer within a minute
+     * @throws IOException if the server is unreachable, rejects the session or does not respond within a minute
      */
     static ClientSocket open(InetSocketAddress address) throws IOException {
         return resume(address, SessionKey.none());
     }
 
     /**
-     * Connects and goes on with a session.
+     * Connects and resumes a session.
      *
-     * @throws SessionLostException when the server says that the session has ended
-     * @throws IOException when there is no server, or it does not answer within a minute
+     * @throws SessionLostException if the server reports that the session has ended
+     * @throws IOException if the server is unreachable or does not respond within a minute
      */
     static ClientSocket resume(InetSocketAddress address, SessionKey before) throws IOException {
         SocketChannel channel = SocketChannel.open(address);
@@ -70,12 +70,12 @@ final class ClientSocket implements AutoCloseable {
         }
     }
 
-    /** By which another connection goes on with the session. */
+    /** Returns the credentials for resuming the session on another connection. */
     SessionKey session() {
         return session;
     }
 
-    /** Makes an empty znode unless it is there. */
+    /** Creates an empty znode unless it exists. */
     void create(String path) throws IOException {
         int error = ask(Workload.CREATE, path);
         if (error != 0 && error != NODE_EXISTS) {
@@ -83,7 +83,7 @@ final class ClientSocket implements AutoCloseable {
         }
     }
 
-    /** Replaces the data of a znode by none. */
+    /** Sets the data of a znode to empty. */
     void set(String path) throws IOException {
         int error = ask(Workload.SET, path);
         if (error != 0) {
@@ -91,7 +91,7 @@ final class ClientSocket implements AutoCloseable {
         }
     }
 
-    /** Whether there is such a znode. */
+    /** Returns whether a znode exists. */
     boolean exists(String path) throws IOException {
         int error = ask(Workload.EXISTS, path);
         if (error != 0 && error != NO_NODE) {
@@ -100,7 +100,7 @@ final class ClientSocket implements AutoCloseable {
         return error == 0;
     }
 
-    /** Has the session watch for znodes that are not there. */
+    /** Sets watches on nonexistent znodes. */
     void watch(List<String> missing) throws IOException {
         send(channel, RequestFrames.watchMissing(missing));
         ByteBuffer reply = receive(channel, REPLY_HEADER_BYTES);
@@ -109,7 +109,7 @@ final class ClientSocket implements AutoCloseable {
         }
     }
 
-    /** The channel, to be used on without blocking; xids go on after {@link #lastXid}. */
+    /** Returns the channel for further non-blocking use. Xids continue after {@link #lastXid}. */
     SocketChannel channel() {
         return channel;
     }
@@ -118,7 +118,7 @@ final class ClientSocket implements AutoCloseable {
         return lastXid;
     }
 
-    /** Ends the session too, without waiting for the answer. */
+    /** Closes the session without waiting for the response. */
     void endSession(int lastXidSent) throws IOException {
         if (channel.isOpen()) {
             channel.write(RequestFrames.closeSession(lastXidSent + 1));
@@ -148,7 +148,7 @@ final class ClientSocket implements AutoCloseable {
     }
 
     private static ByteBuffer receive(SocketChannel channel, int atLeastBytes) throws IOException {
-        // The stream, unlike the channel, keeps to the time limit of the socket.
+        // The stream honors the socket timeout; the channel does not.
         InputStream stream = channel.socket().getInputStream();
         int length = ByteBuffer.wrap(exactly(stream, 4)).getInt();
         if (length < atLeastBytes || length > LONGEST_REPLY_BYTES) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Connections that are opened one after the other, each with a session, and end together. */
+/** A group of connections, each with a session, that are opened sequentially and closed together. */
 final class ClientSockets implements AutoCloseable {
     private final List<ClientSocket> sockets = new ArrayList<>();
 
@@ -21,9 +21,9 @@ final class ClientSockets implements AutoCloseable {
     }
 
     /**
-     * Ends all sessions, without waiting for the answers, and closes all connections.
+     * Closes all sessions, without waiting for the responses, and all connections.
      *
-     * @throws IOException when the server had closed some of them: then fewer sessions were measured than were opened
+     * @throws IOException if the server had already closed some, so that fewer sessions were measured than opened
      */
     @Override
     public void close() throws IOException {

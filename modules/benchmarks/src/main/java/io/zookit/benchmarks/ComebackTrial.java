@@ -15,12 +15,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A leader with thousands of clients is killed. They go on with their sessions at the other two servers at once, and each reads a znode. */
+/**
+ * Measures mass reconnection. A leader with thousands of clients is killed; the clients immediately resume their
+ * sessions on the other two servers, and each reads a znode.
+ */
 final class ComebackTrial {
     private static final int MEMBERS = 3;
     private static final int THREADS = 20;
     private static final int CLIENTS_PER_THREAD = 100;
-    /** Sessions come and go at all servers for so long before. */
+    /** The time for which sessions are opened and closed on all servers before the measurement. */
     private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     private static final long SETTLE_MILLIS = 3_000;
@@ -35,7 +38,7 @@ final class ComebackTrial {
         this.progress = progress;
     }
 
-    /** Kills the leader of a fresh ensemble in each round, and returns the table. A session that is lost ends the trial. */
+    /** Kills the leader of a new ensemble in each round, and returns the table. A lost session aborts the trial. */
     String run() throws IOException, InterruptedException {
         TimesTable table = new TimesTable();
         for (int round = 1; round <= options.rounds(); round++) {
@@ -87,7 +90,7 @@ final class ComebackTrial {
         }
     }
 
-    /** The clients of one thread, which connect one after the other. */
+    /** The clients of one thread, which connect sequentially. */
     private static final class Clients {
         private final List<SessionKey> sessions =
                 new ArrayList<>(Collections.nCopies(CLIENTS_PER_THREAD, SessionKey.none()));

@@ -4,21 +4,19 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Measures servers side by side under several loads, in turns, for several rounds. */
+/** Compares servers under several loads, alternating between them for several rounds. */
 final class Comparison {
     private final BenchmarkOptions options;
     private final ServersInTurn.Starting<LoadTarget> starting;
     private final PrintStream progress;
 
-    /** Takes the results of all rounds. */
+    /** Receives the results of all rounds. */
     @FunctionalInterface
     interface Results {
         void add(MeasuredLoad load, String server, LoadResult result);
     }
 
-    /**
-     * @param starting makes a server, or an ensemble, of a command
-     */
+    /** @param starting starts a server or an ensemble from a command */
     Comparison(BenchmarkOptions options, ServersInTurn.Starting<LoadTarget> starting, PrintStream progress) {
         this.options = options;
         this.starting = starting;

@@ -19,9 +19,9 @@ final class ComparisonTable {
     }
 
     /**
-     * The table.
+     * Formats the table.
      *
-     * @param reference the server the ratios are to; without results of it they are left out
+     * @param reference the baseline server; ratios are omitted if it has no results
      */
     String print(String reference) {
         StringBuilder text = new StringBuilder("""

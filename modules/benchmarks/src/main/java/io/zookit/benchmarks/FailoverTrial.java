@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 
-/** How long ensembles of three are without writes when their leader is killed, and how long it takes until that server serves again. */
+/**
+ * Measures how long a three-server ensemble accepts no writes after its leader is killed, and how long the killed
+ * server takes to serve again.
+ */
 final class FailoverTrial {
     private static final int MEMBERS = 3;
 
@@ -33,7 +36,7 @@ final class FailoverTrial {
         this.progress = progress;
     }
 
-    /** Kills as many leaders of each ensemble as there are rounds, and returns the table. */
+    /** Kills the leader of each ensemble once per round, and returns the table. */
     String run() throws IOException, InterruptedException {
         Map<String, List<Outage>> outages = new LinkedHashMap<>();
         run(options.rounds(), (server, outage) -> outages.computeIfAbsent(server, name -> new ArrayList<>())

@@ -5,13 +5,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Asks a server a four-letter word. */
+/** Sends a four-letter command to a server. */
 final class FourLetterWord {
     private static final int LONGEST_WAIT_MILLIS = 10_000;
 
     private FourLetterWord() {}
 
-    /** The whole answer. */
+    /** Returns the complete response. */
     static String ask(InetSocketAddress address, String word) throws IOException {
         try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
             socket.setSoTimeout(LONGEST_WAIT_MILLIS);

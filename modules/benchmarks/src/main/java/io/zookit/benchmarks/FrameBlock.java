@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
  */
 final class FrameBlock {
     private final ByteBuffer buffer;
-    /** One of each kind; those of a single kind stay in the buffer from round to round. */
+    /** One frame for each request kind. If there is only one kind, the frames stay in the buffer between rounds. */
     private final ByteBuffer[] kinds;
-    /** Where a frame has digits: the same places in all kinds. */
+    /** The offsets of the path digits in a frame, which are the same for all kinds. */
     private final int[] digits;
 
     private final ZnodeRange znodes;
@@ -23,10 +23,10 @@ final class FrameBlock {
     }
 
     /**
-     * Room for {@code frames} requests.
+     * Creates a block with space for {@code frames} requests.
      *
-     * @param connection whose directory the paths are in
-     * @param znodes what the requests are about in turn; after the last they begin again from the first
+     * @param connection the connection whose parent znode contains the paths
+     * @param znodes the znodes that the requests cycle through
      */
     static FrameBlock of(Workload workload, int connection, int frames, ZnodeRange znodes, int valueBytes) {
         String znode = LoadPaths.znode(connection, 0);
@@ -49,10 +49,10 @@ final class FrameBlock {
     }
 
     /**
-     * Readies the first {@code count} frames.
+     * Prepares the first {@code count} frames.
      *
-     * @param lastXid they get the xids after this one
-     * @param firstRequest how many requests went before them; decides kind and path
+     * @param lastXid the xid before that of the first frame
+     * @param firstRequest the number of earlier requests, which determines the kind and path
      */
     void ready(int count, int lastXid, int firstRequest) {
         buffer.clear();
@@ -72,7 +72,7 @@ final class FrameBlock {
         buffer.limit(start);
     }
 
-    /** What was readied and is not yet written. */
+    /** Returns the prepared bytes that have not been written yet. */
     ByteBuffer unwritten() {
         return buffer;
     }

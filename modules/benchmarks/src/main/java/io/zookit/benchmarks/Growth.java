@@ -3,16 +3,16 @@ package io.zookit.benchmarks;
 import java.util.Locale;
 
 /**
- * What requests cost while a server holds much of something.
+ * The cost of requests at one point of a scalability measurement.
  *
- * @param of what there is much of
- * @param count how much
- * @param getMicros processor time of the server for each read
- * @param setMicros the same for each write
- * @param createMicros the same for each new znode
+ * @param of the quantity that grows
+ * @param count its value
+ * @param getMicros the server's CPU time per read
+ * @param setMicros the server's CPU time per write
+ * @param createMicros the server's CPU time per create
  */
 record Growth(Of of, int count, double getMicros, double setMicros, double createMicros) {
-    /** What can grow. */
+    /** The quantities that can grow. */
     enum Of {
         ZNODES("znodes"),
         CHILDREN("children of one znode"),
@@ -30,7 +30,7 @@ record Growth(Of of, int count, double getMicros, double setMicros, double creat
         }
     }
 
-    /** A line of the table. */
+    /** Formats a table row. */
     String row() {
         return String.format(
                 Locale.ROOT,

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Draws what requests cost as a server grows, as SVG: a panel for each thing that grows, all with the same height for a microsecond, and
- * powers of ten from left to right.
+ * Draws an SVG chart of request cost against server size. Each growing quantity has a panel with a logarithmic x-axis,
+ * and all panels share the same y-scale.
  */
 final class GrowthChart {
     private static final int WIDTH = 840;
@@ -34,13 +34,13 @@ final class GrowthChart {
         this.top = top;
     }
 
-    /** The chart of these figures. */
+    /** Returns the chart for the given results. */
     static String svg(List<Growth> figures) {
         double highest = figures.stream()
                 .flatMapToDouble(each -> LINES.stream().mapToDouble(line -> line.micros.applyAsDouble(each)))
                 .max()
                 .orElse(1);
-        // A round number above all of them, which the ticks divide.
+        // Round the maximum up to a multiple of the number of ticks.
         GrowthChart chart = new GrowthChart(TICKS * Math.ceil(highest / TICKS));
         chart.add(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" font-family=\"sans-serif\" font-size=\"13\">",

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Whether requests cost more as a server grows: with many znodes, many children of one, many sessions, many watches. One process of each
- * server goes through all of it, so its compilers are quiet from the first figure on.
+ * Measures how request cost scales with the number of znodes, children, sessions and watches. One process of each
+ * server runs the whole trial, so all results are taken after JIT warm-up.
  */
 final class GrowthTrial {
     private static final Scenario GET = Scenario.parse("get-100");
     private static final Scenario SET = Scenario.parse("set-100");
     private static final Scenario CREATE = Scenario.parse("create-100");
-    /** One connection, and so one directory. */
+    /** A single connection, so that all znodes have the same parent. */
     private static final String ONE_DIRECTORY = "-100-1x512";
 
     private static final Duration WARM_UP = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ final class GrowthTrial {
         this.progress = progress;
     }
 
-    /** Runs the trial on each server, returns the tables, and draws the first one where a file for that is named. */
+    /** Runs the trial on each server and returns the tables. Also charts the first table if a chart file is given. */
     String run() throws IOException {
         StringBuilder text = new StringBuilder();
         for (ServerCommand command : options.servers()) {

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The JDK this program runs on: every server runs on the same, and its tools look into them.
+ * The JDK that runs this program. All servers run on it too, and its tools inspect them.
  *
- * @param home its directory
+ * @param home the JDK's directory
  */
 record JavaProgram(Path home) {
     static JavaProgram running() {
@@ -30,9 +30,9 @@ record JavaProgram(Path home) {
     }
 
     /**
-     * Sends a diagnostic command to another Java process and returns what it answers.
+     * Sends a diagnostic command to another Java process and returns the output.
      *
-     * @throws IOException when jcmd fails, which it does when this is a runtime without it
+     * @throws IOException if jcmd fails or the runtime does not include it
      */
     String jcmd(long process, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(program("jcmd").toString(), Long.toString(process)));

@@ -2,7 +2,7 @@ package io.zookit.benchmarks;
 
 import java.util.Arrays;
 
-/** Counts of latencies in buckets that grow with the value: 32 to each power of two, so an answer is within about 3 %. */
+/** A latency histogram with 32 buckets per power of two, so percentiles are accurate to about 3%. */
 final class LatencyHistogram {
     private static final int BITS = 5;
     private static final int PER_POWER = 1 << BITS;
@@ -18,7 +18,7 @@ final class LatencyHistogram {
         worstNanos = Math.max(worstNanos, nanos);
     }
 
-    /** Adds all latencies of another. */
+    /** Adds all latencies of another histogram. */
     void addAll(LatencyHistogram other) {
         for (int bucket = 0; bucket < counts.length; bucket++) {
             counts[bucket] += other.counts[bucket];
@@ -27,24 +27,24 @@ final class LatencyHistogram {
         worstNanos = Math.max(worstNanos, other.worstNanos);
     }
 
-    /** Forgets everything. */
+    /** Removes all latencies. */
     void clear() {
         Arrays.fill(counts, 0);
         total = 0;
         worstNanos = 0;
     }
 
-    /** How many latencies were added. */
+    /** Returns the number of recorded latencies. */
     long total() {
         return total;
     }
 
-    /** The longest in microseconds, exactly; 0 if there are none. */
+    /** Returns the exact maximum in microseconds, or 0 if the histogram is empty. */
     double worstMicros() {
         return worstNanos / 1_000.0;
     }
 
-    /** The length in microseconds that the given share of all latencies, from 0 to 1, did not pass; 0 if there are none. */
+    /** Returns the latency in microseconds at a quantile from 0 to 1, or 0 if the histogram is empty. */
     double micros(double share) {
         if (total == 0) {
             return 0;

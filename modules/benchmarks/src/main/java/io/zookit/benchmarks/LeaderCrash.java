@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * An ensemble loses its leader while clients write, and gets the server back. Each server has a few clients that write without a pause, and
- * come back at once when they lose their connection. While the server that was killed starts again, no client writes.
+ * Kills and restarts the leader of an ensemble under write load. Each server has a few clients that write continuously
+ * and reconnect immediately. No client writes while the killed server restarts.
  */
 final class LeaderCrash {
     private static final int CLIENTS_PER_MEMBER = 3;
@@ -25,10 +25,10 @@ final class LeaderCrash {
     private final List<Writer> writers;
 
     /**
-     * What clients wait for.
+     * The outage as seen by clients.
      *
-     * @param withoutWritesMillis from the kill of the leader to the acknowledgement of the first write that was sent after it, by any client
-     * @param backMillis from the launch of the killed server until it has answered a client's request
+     * @param withoutWritesMillis the time from the kill until any write sent after it is acknowledged
+     * @param backMillis the time from relaunching the killed server until it responds to a client request
      */
     record Outage(double withoutWritesMillis, double backMillis) {}
 
@@ -40,9 +40,9 @@ final class LeaderCrash {
     }
 
     /**
-     * Kills the leader, and starts it again.
+     * Kills the leader and restarts it.
      *
-     * @throws IOException when no write is acknowledged for a minute, or the server does not come back
+     * @throws IOException if no write is acknowledged for a minute, or the server does not restart
      */
     static Outage of(ServerGroup group) throws IOException, InterruptedException {
         try (ClientSocket socket = ClientSocket.open(group.address(0))) {
@@ -80,7 +80,7 @@ final class LeaderCrash {
         return acknowledged - killed;
     }
 
-    /** Lets each client end its last write and its session; one that gets no answer is interrupted. */
+    /** Lets each client finish its last write and close its session. Interrupts clients that get no response. */
     private void end() throws InterruptedException {
         over.set(true);
         for (Writer writer : writers) {
@@ -90,7 +90,7 @@ final class LeaderCrash {
         }
     }
 
-    /** Sets one znode again and again over one server. */
+    /** Repeatedly sets one znode through one server. */
     private final class Writer extends Thread {
         private final InetSocketAddress address;
         private final AtomicLong sentAfter = new AtomicLong(Long.MAX_VALUE);
@@ -105,7 +105,10 @@ final class LeaderCrash {
             sentAfter.set(nanos);
         }
 
-        /** When the first write that was sent after {@link #waitFrom} was acknowledged, {@link Long#MAX_VALUE} while none was. */
+        /**
+         * Returns when the first write sent after {@link #waitFrom} was acknowledged, or {@link Long#MAX_VALUE} if none
+         * was.
+         */
         long firstAcknowledged() {
             return acknowledged.get();
         }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a server keeps in its heap, garbage left out. */
+/** Measures the live heap of a server, excluding garbage. */
 final class LiveHeap {
     private static final Pattern USED = Pattern.compile("heap\\s+total.*?used (\\d+)K");
 
@@ -12,7 +12,7 @@ final class LiveHeap {
 
     /** Bytes in use after two full collections. */
     static long bytes(ServerProcess server, JavaProgram java) throws IOException, InterruptedException {
-        // The first may leave what only its end has set free.
+        // The first collection may leave objects that become unreachable only as a result of it.
         java.jcmd(server.id(), "GC.run");
         java.jcmd(server.id(), "GC.run");
         String answer = java.jcmd(server.id(), "GC.heap_info");

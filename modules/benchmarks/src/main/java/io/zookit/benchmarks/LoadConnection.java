@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /**
- * One connection under load: keeps its requests outstanding and checks each reply. Driver's thread only. Nothing is allocated per
- * request: one read takes what the socket holds, one write sends what may be sent.
+ * One connection under load. Keeps its requests outstanding and validates each response, with no allocation per request
+ * and with batched reads and writes. Not thread-safe; used only by the driver thread.
  */
 final class LoadConnection {
     private static final int LENGTH_BYTES = 4;
@@ -37,10 +37,10 @@ final class LoadConnection {
     private int limit = Integer.MAX_VALUE;
 
     /**
-     * Takes a connection over.
+     * Takes over an open connection.
      *
-     * @param workload what is sent, and so what the replies must be
-     * @param valueBytes length of the data of each znode
+     * @param workload the requests to send, which determine the expected responses
+     * @param valueBytes the data length of each znode
      */
     LoadConnection(
             ClientSocket socket,
@@ -72,26 +72,26 @@ final class LoadConnection {
         this.key = channel.register(selector, SelectionKey.OP_READ, this);
     }
 
-    /** Sends no more than this many requests in all; 0 stops at once. */
+    /** Limits the total number of requests; 0 stops sending immediately. */
     void limit(int requests) {
         limit = requests;
     }
 
-    /** The znodes made so far, when all is answered. */
+    /** Returns the znodes created so far. Valid once all responses have arrived. */
     ZnodeRange made() {
         return new ZnodeRange(firstMade, requestsSent);
     }
 
-    /** Whether every request was answered. */
+    /** Returns whether every request has received its response. */
     boolean isIdle() {
         return lastSent == lastReceived;
     }
 
     /**
-     * Takes the replies that are there.
+     * Reads the available responses.
      *
-     * @return how many
-     * @throws ProtocolException when one is not what it must be, or the server has closed the connection
+     * @return the number of responses
+     * @throws ProtocolException if a response is unexpected or the server has closed the connection
      */
     int receive() throws IOException {
         if (channel.read(input) < 0) {
@@ -121,7 +121,7 @@ final class LoadConnection {
         return lastReceived - first;
     }
 
-    /** Writes what is due: the rest of the last round, or a new round for the replies taken since. */
+    /** Writes the rest of the previous batch, or a new batch that replaces the completed requests. */
     void send() throws IOException {
         ByteBuffer unwritten = frames.unwritten();
         if (!unwritten.hasRemaining()) {
@@ -139,7 +139,7 @@ final class LoadConnection {
         }
     }
 
-    /** Asks for the end of the session; the answer is not waited for. */
+    /** Closes the session without waiting for the response. */
     void endSession() throws IOException {
         socket.endSession(lastSent);
     }
@@ -157,7 +157,7 @@ final class LoadConnection {
         return REPLY_HEADER_BYTES + workload.at(xid - firstXid).replyBodyBytes(valueBytes);
     }
 
-    /** Looks at the header only, so that a reply of a wrong length fails at once and is not waited for. */
+    /** Validates only the header, so that a wrong length fails immediately instead of causing a wait. */
     private void check(int start, int replyBytes) throws ProtocolException {
         int length = input.getInt(start);
         int xid = input.getInt(start + LENGTH_BYTES);
@@ -169,7 +169,7 @@ final class LoadConnection {
         }
     }
 
-    /** Looks at what the length does not tell. */
+    /** Validates the parts of the body that the length check does not cover. */
     private void checkBody(int start) throws ProtocolException {
         if (workload == Workload.MULTI) {
             int result = input.getInt(start);
@@ -181,7 +181,7 @@ final class LoadConnection {
         }
     }
 
-    /** The number at the end of a znode's path. */
+    /** Parses the number at the end of a znode's path. */
     private int number(int path) throws ProtocolException {
         byte[] name = new byte[LoadPaths.DIGITS];
         input.get(path + LoadPaths.ZNODE_BYTES - LoadPaths.DIGITS, name);

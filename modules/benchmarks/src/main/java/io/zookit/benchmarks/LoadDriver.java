@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Puts a server under the load of one plan and measures it: the caller's thread runs all connections over one selector, with
- * requests encoded beforehand, so that the driver costs less than a microsecond per request and the server gets the rest of the
- * machine. A reply that is not exactly what was expected ends the run with an {@link IOException}.
+ * Applies the load of one plan to a server and measures it. The calling thread runs all connections on one selector
+ * with pre-encoded requests, so the driver needs less than a microsecond per request and leaves the rest of the machine
+ * to the server. Any unexpected response aborts the run with an {@link IOException}.
  */
 public final class LoadDriver implements AutoCloseable {
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
     private static final long SELECT_MILLIS = 100;
 
     /**
-     * A window of creates ends after so many, and another begins when they are removed: they stay in the heap until then, and a
-     * fast server must not be measured with more of them than a slow one.
+     * The maximum number of creates in one window. The znodes stay in the heap until they are deleted between windows,
+     * so this keeps a fast server from being measured with a larger tree than a slow one.
      */
     private static final long CREATES_MAX = 200_000;
 
@@ -36,7 +36,9 @@ public final class LoadDriver implements AutoCloseable {
         this.selector = Selector.open();
     }
 
-    /** Runs a plan to its end: makes the znodes it needs, warms up, measures, waits for the last replies and removes all znodes. */
+    /**
+     * Runs a whole plan: creates its znodes, warms up, measures, waits for the last responses and deletes the znodes.
+     */
     public static LoadResult run(LoadPlan plan) throws IOException {
         if (plan.scenario().workload().makesZnodes()) {
             return measureCreates(plan);
@@ -47,17 +49,17 @@ public final class LoadDriver implements AutoCloseable {
         return result;
     }
 
-    /** Makes the znodes of a plan, {@link LoadPlan#znodesPerConnection} for each connection. */
+    /** Creates the znodes of a plan, {@link LoadPlan#znodesPerConnection} for each connection. */
     public static LoadResult load(LoadPlan plan) throws IOException {
         return sendExactly(plan, Workload.CREATE, connection -> plan.znodes());
     }
 
-    /** Removes what {@link #load} has made. */
+    /** Deletes the znodes that {@link #load} created. */
     static LoadResult unload(LoadPlan plan) throws IOException {
         return sendExactly(plan, Workload.DELETE, connection -> plan.znodes());
     }
 
-    /** Warms up and measures on znodes that {@link #load} has made. */
+    /** Warms up and measures, using the znodes that {@link #load} created. */
     public static LoadResult measure(LoadPlan plan) throws IOException {
         LatencyHistogram histogram = new LatencyHistogram();
         try (LoadDriver driver = new LoadDriver(plan, histogram)) {
@@ -66,7 +68,7 @@ public final class LoadDriver implements AutoCloseable {
         }
     }
 
-    /** Window after window until they are as long as the plan says; what was created is removed between them, unmeasured. */
+    /** Measures windows until their total length matches the plan. The cleanup between windows is not measured. */
     private static LoadResult measureCreates(LoadPlan plan) throws IOException {
         LatencyHistogram histogram = new LatencyHistogram();
         LoadWindow total = LoadWindow.NONE;

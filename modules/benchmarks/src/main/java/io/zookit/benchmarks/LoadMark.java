@@ -4,12 +4,12 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * The clocks at one end of a measured window.
+ * The counters at the start or end of a measurement window.
  *
- * @param nanos the time
- * @param serverNanos processor time of the server so far; of all servers of an ensemble
- * @param serverWaits how often its threads have waited so far
- * @param driverNanos processor time of the calling thread so far
+ * @param nanos the current time
+ * @param serverNanos the cumulative CPU time of the server, or of all servers of an ensemble
+ * @param serverWaits the cumulative voluntary context switches of the server's threads
+ * @param driverNanos the cumulative CPU time of the calling thread
  */
 record LoadMark(long nanos, long serverNanos, long serverWaits, long driverNanos) {
     static LoadMark now(long serverProcess) {
@@ -28,7 +28,7 @@ record LoadMark(long nanos, long serverNanos, long serverWaits, long driverNanos
                 operations,
                 nanos - begin.nanos,
                 serverNanos - begin.serverNanos,
-                // Threads that have ended are not counted any more.
+                // The count can decrease, because it excludes threads that have ended.
                 Math.max(0, serverWaits - begin.serverWaits),
                 driverNanos - begin.driverNanos);
     }

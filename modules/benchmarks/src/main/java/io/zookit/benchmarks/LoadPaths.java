@@ -1,12 +1,12 @@
 package io.zookit.benchmarks;
 
 /**
- * Where the driver's znodes are: one directory for each connection, so that no single directory grows to a size that real ones do not have, and in
- * it znodes whose names are numbers of a fixed width, so that a frame needs only its digits patched. They are as wide as the numbers of
- * sequential znodes, so both are removed in the same way.
+ * The paths of the driver's znodes. Each connection has its own parent, so that no parent gets unrealistically many
+ * children. Names are fixed-width numbers, so only the digits of a frame need patching. The width equals that of a
+ * sequence suffix, so sequential znodes are deleted in the same way.
  */
 final class LoadPaths {
-    /** The parent of all directories. */
+    /** The parent of all per-connection znodes. */
     static final String ROOT = "/load";
 
     /** Digits of a znode's name. */
@@ -21,7 +21,7 @@ final class LoadPaths {
         return "%s/%04d".formatted(ROOT, connection);
     }
 
-    /** What a sequential create names: the server adds the digits. */
+    /** Returns the path for a sequential create, to which the server appends the digits. */
     static String unnumbered(int connection) {
         return directory(connection) + "/";
     }

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What to send, to which servers and for how long.
+ * Specifies the load, its target and its duration.
  *
- * @param addresses the client ports of the server, or of the servers of an ensemble: connections go to them in turn
- * @param processes process ids of the servers, whose processor times are read; the machine must be this one
+ * @param addresses the client ports of the servers; connections are distributed round-robin
+ * @param processes the process ids of the servers, which must run on this machine, for reading CPU time
  * @param scenario the kind of load
- * @param firstZnode the number of the first znode in each connection's directory: those before it stay as they are
- * @param znodesPerConnection how many znodes each connection reads or sets in turn; of no meaning to creates
- * @param warmUp how long to send before measuring
- * @param measured how long to measure
+ * @param firstZnode the number of the first znode under each connection's parent; lower numbers are not touched
+ * @param znodesPerConnection the number of znodes that each connection cycles through; ignored for creates
+ * @param warmUp the duration of the warm-up
+ * @param measured the duration of the measurement
  */
 public record LoadPlan(
         List<InetSocketAddress> addresses,
@@ -24,7 +24,7 @@ public record LoadPlan(
         Duration warmUp,
         Duration measured) {
 
-    /** Keeps copies; refuses a plan without znodes. */
+    /** Copies the lists and rejects a plan without znodes. */
     public LoadPlan {
         addresses = List.copyOf(addresses);
         processes = List.copyOf(processes);
@@ -44,7 +44,7 @@ public record LoadPlan(
         return new ZnodeRange(firstZnode, znodesPerConnection);
     }
 
-    /** The server that a connection goes to. */
+    /** Returns the server address for a connection. */
     InetSocketAddress address(int connection) {
         return addresses.get(connection % addresses.size());
     }

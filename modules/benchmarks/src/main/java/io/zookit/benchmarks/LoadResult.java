@@ -1,17 +1,17 @@
 package io.zookit.benchmarks;
 
 /**
- * What one measured window gave.
+ * The result of one measurement window.
  *
- * @param operations replies received
- * @param throughput replies per second
- * @param serverCpuMicros user and system time of the server's whole process for each reply; read in ticks of ten milliseconds
- * @param serverWaits how often threads of the server have waited for each reply
- * @param p50Micros median latency
- * @param p99Micros latency 99 of 100 requests stayed under
- * @param p999Micros latency 999 of 1,000 requests stayed under
- * @param worstMicros longest latency
- * @param driverCoreShare part of one core the driver's thread used
+ * @param operations the number of responses
+ * @param throughput responses per second
+ * @param serverCpuMicros user and system time of the server process per response, read in 10 ms ticks
+ * @param serverWaits voluntary context switches of the server's threads per response
+ * @param p50Micros the median latency
+ * @param p99Micros the 99th percentile latency
+ * @param p999Micros the 99.9th percentile latency
+ * @param worstMicros the maximum latency
+ * @param driverCoreShare the fraction of one core that the driver thread used
  */
 public record LoadResult(
         long operations,
@@ -23,10 +23,10 @@ public record LoadResult(
         double p999Micros,
         double worstMicros,
         double driverCoreShare) {
-    /** Above this share of a core the driver itself may have been the limit. */
+    /** Above this fraction of a core, the driver may have been the bottleneck. */
     static final double LARGEST_DRIVER_SHARE = 0.8;
 
-    /** Whether the throughput says more about the driver than about the server; processor time per reply stays good. */
+    /** Returns whether the driver may have limited the throughput. The CPU time per response is valid regardless. */
     public boolean throughputIsVoid() {
         return driverCoreShare > LARGEST_DRIVER_SHARE;
     }

@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** What can be put under load: a server, or the servers of an ensemble together. */
+/** The target of a load: a standalone server or a whole ensemble. */
 interface LoadTarget extends AutoCloseable {
-    /** Some work of the driver. */
+    /** A run of the driver. */
     interface Load {
         LoadResult run() throws IOException;
     }
 
-    /** What the table calls it. */
+    /** Returns the name used in tables. */
     String name();
 
-    /** Where clients connect. */
+    /** Returns the client addresses. */
     List<InetSocketAddress> addresses();
 
-    /** The server that the connection of a number goes to: they take turns. */
+    /** Returns the server address for a connection number, assigned round-robin. */
     default InetSocketAddress address(int connection) {
         return addresses().get(connection % addresses().size());
     }
@@ -26,13 +26,13 @@ interface LoadTarget extends AutoCloseable {
     List<Long> processes();
 
     /**
-     * Puts it under load.
+     * Runs a load against this target.
      *
-     * @throws IOException when that fails; the message also says how it is and what it wrote last
+     * @throws IOException if the load fails; the message includes the server's state and latest output
      */
     LoadResult under(Load load) throws IOException;
 
-    /** Asks it to end, and after a while insists. */
+    /** Stops the servers gracefully, and kills them after a timeout. */
     @Override
     void close();
 }

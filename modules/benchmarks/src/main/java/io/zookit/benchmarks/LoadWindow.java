@@ -1,13 +1,13 @@
 package io.zookit.benchmarks;
 
 /**
- * What passed in one measured window, or in several together.
+ * The totals of one or more measurement windows.
  *
- * @param operations replies received
- * @param nanos how long it took
- * @param serverNanos processor time of the server
- * @param serverWaits how often the server's threads have waited
- * @param driverNanos processor time of the driver's thread
+ * @param operations the number of responses
+ * @param nanos the elapsed time
+ * @param serverNanos the server's CPU time
+ * @param serverWaits the voluntary context switches of the server's threads
+ * @param driverNanos the driver thread's CPU time
  */
 record LoadWindow(long operations, long nanos, long serverNanos, long serverWaits, long driverNanos) {
     static final LoadWindow NONE = new LoadWindow(0, 0, 0, 0, 0);
@@ -21,7 +21,7 @@ record LoadWindow(long operations, long nanos, long serverNanos, long serverWait
                 driverNanos + other.driverNanos);
     }
 
-    /** The figures for each reply, and the latencies of all. */
+    /** Computes the per-response figures and the latency percentiles. */
     LoadResult result(LatencyHistogram histogram) {
         return new LoadResult(
                 operations,

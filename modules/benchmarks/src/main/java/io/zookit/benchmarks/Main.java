@@ -3,13 +3,16 @@ package io.zookit.benchmarks;
 import java.io.IOException;
 import java.util.List;
 
-/** The command line: progress goes to standard error, tables to standard output. Exit code 2 for words not understood. */
+/**
+ * The command-line entry point. Prints progress to standard error and tables to standard output. Exits with code 2 if
+ * the arguments are invalid.
+ */
 final class Main {
     private static final int ENSEMBLE_SIZE = 3;
 
     private Main() {}
 
-    /** Runs what the words ask for. */
+    /** Runs the benchmark that the arguments select. */
     public static void main(String[] words) throws IOException, InterruptedException {
         if (List.of(words).contains("--help")) {
             System.out.print(BenchmarkOptions.USAGE);

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What servers are put under again and again, in turn with others.
+ * A named load that is measured repeatedly, alternating with other loads.
  *
- * @param title what it is called
- * @param window one measurement
+ * @param title the name used in tables
+ * @param window runs one measurement
  */
 record MeasuredLoad(String title, Window window) {
     private static final Duration WARM_UP = Duration.ofSeconds(1);
 
-    /** Puts a server under load for so long, with a moment before that does not count, and cleans up. */
+    /** Warms up briefly, measures for the given time, and cleans up. */
     @FunctionalInterface
     interface Window {
         LoadResult run(LoadTarget target, Duration measured) throws IOException;
@@ -29,25 +29,25 @@ record MeasuredLoad(String title, Window window) {
         return scenarios.stream().map(MeasuredLoad::of).toList();
     }
 
-    /** Sessions opened and closed. */
+    /** Returns a load that opens and closes sessions. */
     static MeasuredLoad sessions() {
         return new MeasuredLoad(
                 "session open and close", (target, measured) -> SessionStorm.run(target, WARM_UP, measured));
     }
 
-    /** Events of one znode that many watch. */
+    /** Returns a load that triggers many watches on one znode. */
     static MeasuredLoad watches(int watchers) {
         return new MeasuredLoad(
                 "watch event to one of %d watchers".formatted(watchers),
                 (target, measured) -> WatchFanOut.run(target, watchers, WARM_UP, measured));
     }
 
-    /** The same under another name. */
+    /** Returns a copy with another title. */
     MeasuredLoad titled(String other) {
         return new MeasuredLoad(other, window);
     }
 
-    /** One window; a failure also says how the server is. */
+    /** Measures one window. A failure message includes the server's state. */
     LoadResult on(LoadTarget target, Duration measured) throws IOException {
         return target.under(() -> window.run(target, measured));
     }

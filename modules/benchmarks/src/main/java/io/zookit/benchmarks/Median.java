@@ -3,11 +3,11 @@ package io.zookit.benchmarks;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The middle of several figures, which one bad round does not move. */
+/** Computes the median, which is robust against a single bad round. */
 final class Median {
     private Median() {}
 
-    /** The mean of the middle two when their number is even; not a number when there are none. */
+    /** Returns the median: the mean of the middle two for an even count, and NaN for an empty list. */
     static <T> double of(List<T> results, ToDoubleFunction<? super T> figure) {
         if (results.isEmpty()) {
             return Double.NaN;

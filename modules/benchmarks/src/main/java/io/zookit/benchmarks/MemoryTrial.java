@@ -8,9 +8,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What many znodes cost, one server after the other: live heap, and the way back after a crash.
- */
+/** Measures the live heap and the crash recovery time of each server with many znodes. */
 final class MemoryTrial {
     private static final Scenario LOADED = Scenario.parse("set-100");
 
@@ -94,7 +92,7 @@ final class MemoryTrial {
                 server.addresses(), server.processes(), LOADED, 0, znodesPerConnection, Duration.ZERO, Duration.ZERO);
     }
 
-    /** The whole process, so that nothing hides beside the heap; "-" where the system does not tell. */
+    /** Returns the resident size of the process, which includes off-heap memory, or "-" if it is unavailable. */
     private static String residentMegabytes(ServerProcess server) throws IOException {
         Path status = Path.of("/proc", Long.toString(server.id()), "status");
         if (!Files.exists(status)) {

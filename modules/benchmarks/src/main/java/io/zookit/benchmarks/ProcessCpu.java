@@ -2,14 +2,14 @@ package io.zookit.benchmarks;
 
 import java.time.Duration;
 
-/** The processor time of another process of this machine. */
+/** Reads the CPU time of another local process. */
 final class ProcessCpu {
     private ProcessCpu() {}
 
     /**
-     * User and system time since the process began, in nanoseconds, though it moves in ticks of ten milliseconds.
+     * Returns the user and system time since the process started, in nanoseconds with a resolution of 10 ms.
      *
-     * @throws IllegalStateException when there is no such process, or the system does not tell
+     * @throws IllegalStateException if the process does not exist or its CPU time is unavailable
      */
     static long nanos(long process) {
         return ProcessHandle.of(process)

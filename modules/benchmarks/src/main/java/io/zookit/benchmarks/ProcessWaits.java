@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How often the threads of another process of this machine have waited: for each other, for the network or for the disk. */
+/** Counts the voluntary context switches of another local process: waits for other threads, the network or the disk. */
 final class ProcessWaits {
     private static final Pattern WAITS = Pattern.compile("^voluntary_ctxt_switches:\\s*(\\d+)$", Pattern.MULTILINE);
 
     private ProcessWaits() {}
 
-    /** The waits of all threads that run, since each began. 0 on systems without Linux's {@code /proc}. */
+    /** Returns the total for all live threads, or 0 on systems without Linux's {@code /proc}. */
     static long count(long process) {
         Path tasks = Path.of("/proc", Long.toString(process), "task");
         if (!Files.isDirectory(tasks)) {
@@ -32,12 +32,12 @@ final class ProcessWaits {
         try {
             return parse(Files.readString(status));
         } catch (IOException ended) {
-            // A thread that has ended by now has no file, or one that cannot be read any more.
+            // The thread has ended, so its file is missing or unreadable.
             return 0;
         }
     }
 
-    /** Reads what the system says of a thread. */
+    /** Extracts the count from a thread's status file. */
     static long parse(String status) {
         Matcher matcher = WAITS.matcher(status);
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;

@@ -8,16 +8,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the time of servers goes under each load: processor time of their threads, and the frames their profiler has seen on top. */
+/** Profiles servers under each load, and reports the CPU time of each thread and the most frequent top frames. */
 final class ProfileTrial {
     private final BenchmarkOptions options;
     private final JavaProgram java;
     private final ServersInTurn.Starting<LoadTarget> starting;
     private final PrintStream progress;
 
-    /**
-     * @param starting makes a server, or an ensemble, of a command
-     */
+    /** @param starting starts a server or an ensemble from a command */
     ProfileTrial(
             BenchmarkOptions options,
             JavaProgram java,
@@ -77,7 +75,10 @@ final class ProfileTrial {
         }
     }
 
-    /** The first recording of a process changes classes, and Java then drops all compiled code: it must come before the warm-up. */
+    /**
+     * The first recording in a process instruments classes, which discards all compiled code, so it must precede the
+     * warm-up.
+     */
     private void throwCompiledCodeAway(LoadTarget servers) throws IOException, InterruptedException {
         for (long process : servers.processes()) {
             java.jcmd(process, "JFR.start", "name=first", "settings=profile");
@@ -100,7 +101,7 @@ final class ProfileTrial {
         return text.toString();
     }
 
-    /** What one server does between two moments. */
+    /** The profile of one server over an interval. */
     private final class Recorded {
         private final long process;
         private final Path file;
@@ -122,7 +123,7 @@ final class ProfileTrial {
             java.jcmd(process, "JFR.stop", "name=load", "filename=" + file);
         }
 
-        /** The times are for each operation of the whole load. */
+        /** Formats the report, with times per operation of the whole load. */
         String report(long operations) throws IOException {
             return after.since(before, operations)
                     + System.lineSeparator()

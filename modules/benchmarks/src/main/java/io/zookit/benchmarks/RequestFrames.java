@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Encodes whole request frames, length first (client protocol); what the driver sends again and again is a copy of one of these. */
+/** Encodes length-prefixed request frames of the client protocol. The driver sends copies of these. */
 final class RequestFrames {
-    /** Where the xid of a frame is. */
+    /** The offset of the xid in a frame. */
     static final int XID_OFFSET = 4;
 
     private static final int ALL_PERMISSIONS = 31;
@@ -25,7 +25,7 @@ final class RequestFrames {
 
     private RequestFrames() {}
 
-    /** Asks for a session, a new one with {@link SessionKey#none}. */
+    /** Encodes a connect request. Pass {@link SessionKey#none} for a new session. */
     static ByteBuffer connect(int timeoutMillis, SessionKey session) {
         ByteBuffer frame = ByteBuffer.allocate(64).position(4);
         int protocolVersion = 0;
@@ -44,9 +44,9 @@ final class RequestFrames {
     }
 
     /**
-     * One request; what it writes are letters, {@code valueBytes} of them.
+     * Encodes one request. Any data consists of {@code valueBytes} letters.
      *
-     * @param path of the znode; what the server adds a number to, if the request is sequential; of each znode of a multi
+     * @param path the znode's path, the prefix for a sequential create, or the path of each operation in a multi
      */
     static ByteBuffer of(Workload workload, int xid, String path, int valueBytes) {
         ByteBuffer frame = ByteBuffer.allocate(workload.znodes() * (valueBytes + ROOM_BESIDE_VALUE))
@@ -84,7 +84,7 @@ final class RequestFrames {
         return frame.putInt(NO_OPERATION).put(last).putInt(NO_ERROR_YET);
     }
 
-    /** Where a frame has a path, each place; values have no slash and so hold none. */
+    /** Returns the offsets of a path in a frame. Data contains no slash, so it cannot match. */
     static int[] placesOf(String path, ByteBuffer frame) {
         ByteBuffer sought = ByteBuffer.wrap(path.getBytes(StandardCharsets.UTF_8));
         int length = sought.remaining();

@@ -12,27 +12,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What clients notice when three servers are restarted one after the other, the last one first, as Kubernetes does it: how long no write
- * of any client is acknowledged, and how many sessions are lost. The clients write again and again. One that loses its connection goes
- * on at the next server after a random time of up to a second, as ZooKeeper's Java client does.
+ * Measures a rolling restart of three servers in Kubernetes order, highest first. Reports how long no write is
+ * acknowledged and how many sessions are lost. Clients write repeatedly. After a disconnect, a client resumes on the
+ * next server after a random delay of up to a second, like ZooKeeper's Java client.
  */
 final class RollingTrial {
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 200;
     /**
-     * A client writes again after a random time of up to this. With a fixed time, all clients that have waited for the same election would
-     * write in step from then on, and the time in which none of them writes would count as a pause.
+     * The maximum random delay between a client's writes. With a fixed delay, clients that waited for the same election
+     * would write in lockstep, and the gaps between their writes would count as pauses.
      */
     private static final int THINK_MILLIS_MAX = 200;
 
     private static final int RETRY_MILLIS_MAX = 1_000;
     private static final long SETTLE_MILLIS = 2_000;
-    /** A pod comes back after a second or more, on a machine of its own. Here its start would take the processors from the clients. */
+    /**
+     * A real pod restarts after a second or more, on its own machine. Here, its startup would compete with the clients
+     * for CPU.
+     */
     private static final long AWAY_MILLIS = 1_000;
 
     private static final long STACK_BYTES = 1 << 18;
 
-    /** Processors that are shared make acknowledgements wait that long without any restart. */
+    /** On shared CPUs, gaps up to this length occur without any restart. */
     private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final String HEADER = """
@@ -53,7 +56,7 @@ final class RollingTrial {
         this.progress = progress;
     }
 
-    /** Restarts all servers of each ensemble as often as there are rounds, and returns the table. */
+    /** Performs one rolling restart of each ensemble per round, and returns the table. */
     String run() throws IOException, InterruptedException {
         StringBuilder text = new StringBuilder(HEADER);
         for (ServerCommand command : options.servers()) {
@@ -142,7 +145,7 @@ final class RollingTrial {
                                 .toList());
     }
 
-    /** A client that knows all servers, and takes its session along from one to the next. */
+    /** A client that has the addresses of all servers, and resumes its session on the next one after a disconnect. */
     private static final class RovingClient implements Runnable {
         private final List<InetSocketAddress> addresses;
         private final WritePauses pauses;
@@ -189,7 +192,7 @@ final class RollingTrial {
             }
         }
 
-        /** An interrupt ends it early, and comes when all is over. */
+        /** Sleeps until the time is up or the trial ends with an interrupt. */
         private static void pause(long millis) {
             try {
                 Thread.sleep(millis);

@@ -20,14 +20,14 @@ public record Scenario(Workload workload, int valueBytes, int connections, int i
     private static final int CONNECTIONS = 32;
     private static final int IN_FLIGHT = 16;
 
-    /** What is compared unless something else is asked for. */
+    /** The default scenarios. */
     static final List<Scenario> STANDARD =
             parseAll("get-100,get-1k,set-100,set-1k,create-100,create-1k,get-100-1x1,set-100-1x1");
 
-    /** What is compared of ensembles. */
+    /** The scenarios for ensembles. */
     static final List<Scenario> ENSEMBLE = parseAll("set-100,set-1k,create-100,mixed-100,get-100,set-100-1x1");
 
-    /** Refuses numbers no run could be made of. */
+    /** Validates the arguments. */
     public Scenario {
         if (valueBytes < 0 || connections < 1 || connections > 9_999 || inFlight < 1) {
             throw new IllegalArgumentException("%d bytes, %d connections and %d requests in flight make no load"
@@ -36,9 +36,9 @@ public record Scenario(Workload workload, int valueBytes, int connections, int i
     }
 
     /**
-     * Reads {@code workload-bytes[-connectionsxinFlight]}; without the last part it is 32x16.
+     * Parses {@code workload-bytes[-connectionsxinFlight]}. The last part defaults to 32x16.
      *
-     * @throws IllegalArgumentException when it has another form
+     * @throws IllegalArgumentException if the text has another format
      */
     public static Scenario parse(String text) {
         Matcher matcher = FORM.matcher(text);
@@ -67,17 +67,17 @@ public record Scenario(Workload workload, int valueBytes, int connections, int i
                 "'%s' is no workload: get, set, create, exists, mixed, sequential and multi are".formatted(name));
     }
 
-    /** Reads several, separated by commas. */
+    /** Parses a comma-separated list. */
     static List<Scenario> parseAll(String text) {
         return Stream.of(text.split(",", -1)).map(Scenario::parse).toList();
     }
 
-    /** How many znodes the requests of a connection are about when each has its own. */
+    /** Returns the number of znodes that a connection needs so that its outstanding requests share none. */
     int znodesInFlight() {
         return inFlight * workload.znodes();
     }
 
-    /** As a line of the table calls it. */
+    /** Returns the label used in tables. */
     String title() {
         return "%s %d B, %dx%d".formatted(workload.name().toLowerCase(Locale.ROOT), valueBytes, connections, inFlight);
     }

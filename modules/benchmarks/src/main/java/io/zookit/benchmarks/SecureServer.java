@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A server whose load comes by TLS, through a tunnel whose work is the driver's and not the server's. */
+/**
+ * A server that receives its load over TLS, through a tunnel in the driver's process. The tunnel's CPU time is not
+ * attributed to the server.
+ */
 final class SecureServer implements LoadTarget {
     private final ServerSite site;
     private final ServerProcess server;
@@ -20,9 +23,9 @@ final class SecureServer implements LoadTarget {
     }
 
     /**
-     * Starts a server below {@code parent} with a key of its own, and waits until it gives out a session.
+     * Starts a server under {@code parent} with a new key, and waits until it accepts a session.
      *
-     * @throws IOException with what it wrote, when it does not
+     * @throws IOException if startup fails; the message includes the server's output
      */
     static SecureServer start(ServerCommand command, Path parent, JavaProgram java)
             throws IOException, InterruptedException {

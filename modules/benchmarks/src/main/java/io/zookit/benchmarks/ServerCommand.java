@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How to start a server as a process of its own. In words and environment {@code {config}} stands for the written configuration
- * file and {@code {directory}} for the fresh directory it is in. A launcher script must {@code exec} the server, since the processor
- * time is read from the process started here.
+ * The command that starts a server process. In the arguments and environment, {@code {config}} is replaced with the
+ * generated configuration file and {@code {directory}} with its directory. A launcher script must {@code exec} the
+ * server, because CPU time is read from the process started here.
  *
- * @param name what the table calls it
- * @param words the command line, word by word
- * @param environment variables set beside those of the caller
+ * @param name the name used in tables
+ * @param words the command and its arguments
+ * @param environment variables added to the caller's environment
  */
 record ServerCommand(String name, List<String> words, Map<String, String> environment) {
     static final String APACHE = "apache";
     static final String ZOOKIT = "zookit";
 
-    /** Keeps copies. */
+    /** Makes defensive copies. */
     ServerCommand {
         words = List.copyOf(words);
         environment = Map.copyOf(environment);
     }
 
-    /** Reads {@code name=command line}, words separated by spaces. */
+    /** Parses {@code name=command line}, with arguments separated by spaces. */
     static ServerCommand parse(String text) {
         int split = text.indexOf('=');
         if (split < 1) {
@@ -57,19 +57,20 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
         return new ServerCommand(ZOOKIT, List.of(script, "start-foreground", "{config}"), environment);
     }
 
-    /** The same command with one more variable, under another name. */
+    /** Returns a copy with another name and an additional environment variable. */
     ServerCommand with(String otherName, String variable, String value) {
         Map<String, String> more = new LinkedHashMap<>(environment);
         more.put(variable, value);
         return new ServerCommand(otherName, words, more);
     }
 
-    /** The process, not started yet, for a site. */
+    /** Returns the process builder for a site. */
     ProcessBuilder at(ServerSite site) {
         ProcessBuilder builder = new ProcessBuilder(
                 words.stream().map(word -> filled(word, site)).toList());
         Map<String, String> variables = builder.environment();
-        // What the caller's shell has set for servers of its own would reach one of the two only.
+        // Remove server settings inherited from the caller's shell, which would affect only one of the compared
+        // servers.
         variables.keySet().removeIf(name -> name.startsWith("ZOO") || name.startsWith("ZK_"));
         environment.forEach((name, value) -> variables.put(name, filled(value, site)));
         return builder.directory(site.directory().toFile())

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** One server, or several that form an ensemble, each with a site of its own that goes in the end. */
+/** A standalone server or an ensemble. Each server has its own site, which is deleted on close. */
 final class ServerGroup implements LoadTarget {
     private static final int LEADER_TRIES = 300;
     private static final long LEADER_PAUSE_MILLIS = 100;
@@ -22,11 +22,11 @@ final class ServerGroup implements LoadTarget {
     }
 
     /**
-     * Starts servers and waits until each gives out sessions.
+     * Starts the servers and waits until each accepts sessions.
      *
-     * @param parent below it are the sites
-     * @param size how many; 1 for a standalone server
-     * @throws IOException with what one of them wrote, when it does not start
+     * @param parent the parent directory of the sites
+     * @param size the number of servers; 1 for standalone
+     * @throws IOException if a server fails to start; the message includes its output
      */
     static ServerGroup start(ServerCommand command, Path parent, int size) throws IOException, InterruptedException {
         ServerGroup group = new ServerGroup(command);
@@ -50,7 +50,7 @@ final class ServerGroup implements LoadTarget {
         }
     }
 
-    /** The place in the group of the server that leads. */
+    /** Returns the index of the leader. */
     int leader() throws IOException {
         for (int place = 0; place < servers.size(); place++) {
             if (FourLetterWord.ask(sites.get(place).address(), "srvr").contains("Mode: leader")) {
@@ -60,7 +60,7 @@ final class ServerGroup implements LoadTarget {
         throw new IOException(command.name() + ": no server leads");
     }
 
-    /** The same after a restart of servers, when it may take a moment until one leads. */
+    /** Waits until there is a leader, for example after a restart, and returns its index. */
     int awaitLeader() throws IOException, InterruptedException {
         for (int left = LEADER_TRIES; ; left--) {
             try {
@@ -74,17 +74,17 @@ final class ServerGroup implements LoadTarget {
         }
     }
 
-    /** Ends a server without a word, as a crash would. */
+    /** Kills a server to simulate a crash. */
     void kill(int place) throws InterruptedException {
         servers.get(place).kill();
     }
 
-    /** Ends a server in order, as an administrator would. */
+    /** Stops a server gracefully. */
     void end(int place) {
         servers.get(place).close();
     }
 
-    /** Starts a server that has ended again, and waits until it has given out a session and answered a request of it. */
+    /** Restarts a stopped server, and waits until it has created a session and responded to a request. */
     void restart(int place) throws IOException, InterruptedException {
         servers.set(place, ServerProcess.start(command, sites.get(place)));
     }

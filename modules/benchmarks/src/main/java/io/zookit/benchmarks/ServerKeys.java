@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The key of a server that lives as long as a measurement. */
+/** Generates a temporary TLS key for a server. */
 final class ServerKeys {
     static final String PASSWORD = "changeit";
 
     private ServerKeys() {}
 
     /**
-     * Makes a file with one.
+     * Creates a key store with a new key.
      *
-     * @throws IOException when keytool fails, which it does when this is a runtime without it
+     * @throws IOException if keytool fails or the runtime does not include it
      */
     static void make(JavaProgram java, Path file) throws IOException, InterruptedException {
         Process keytool = new ProcessBuilder(

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A server running as a process of its own. */
+/** A server running in a separate process. */
 final class ServerProcess implements LoadTarget {
     private static final Duration LONGEST_START = Duration.ofMinutes(3);
     private static final long PAUSE_MILLIS = 20;
@@ -25,9 +25,9 @@ final class ServerProcess implements LoadTarget {
     }
 
     /**
-     * Starts a server at a site and waits until it gives out a session.
+     * Starts a server at a site and waits until it accepts a session.
      *
-     * @throws IOException with what the server wrote, when it does not
+     * @throws IOException if startup fails; the message includes the server's output
      */
     static ServerProcess start(ServerCommand command, ServerSite site) throws IOException, InterruptedException {
         ServerProcess server = launch(command, site);
@@ -50,7 +50,7 @@ final class ServerProcess implements LoadTarget {
         return name;
     }
 
-    /** Where clients connect. */
+    /** Returns the client address. */
     InetSocketAddress address() {
         return site.address();
     }
@@ -79,7 +79,7 @@ final class ServerProcess implements LoadTarget {
         }
     }
 
-    /** Whether it runs, and what it wrote last. */
+    /** Describes whether the process is running, and its latest output. */
     String state() {
         String state = process.isAlive() ? "still runs" : "has ended with exit code " + process.exitValue();
         try {
@@ -94,7 +94,7 @@ final class ServerProcess implements LoadTarget {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
     }
 
-    /** Ends it without a word, as a crash would. */
+    /** Kills the process to simulate a crash. */
     void kill() throws InterruptedException {
         process.destroyForcibly();
         process.waitFor(LONGEST_END_SECONDS, TimeUnit.SECONDS);
@@ -113,7 +113,7 @@ final class ServerProcess implements LoadTarget {
         }
     }
 
-    /** Waits until it gives out a session. */
+    /** Waits until the server accepts a session. */
     void awaitSession() throws IOException, InterruptedException {
         long end = System.nanoTime() + LONGEST_START.toNanos();
         while (true) {

@@ -17,19 +17,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a server lives, from one process to the next: a free loopback port, and a fresh directory with its configuration and data
- * that goes in the end.
+ * The resources that a server keeps across restarts: a free loopback port, and a temporary directory that is deleted on
+ * close.
  *
- * @param directory holds all the rest
- * @param address where clients connect
+ * @param directory holds the configuration and data
+ * @param address the client address
  */
 record ServerSite(Path directory, InetSocketAddress address) implements AutoCloseable {
-    /** Lets sessions that do nothing live until thousands of others are open, also on a slow machine. */
+    /** Keeps idle sessions alive while thousands of others are opened, even on a slow machine. */
     static final Map<String, String> LONG_SESSIONS = Map.of("maxSessionTimeout", "600000");
 
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.[0-9a-f]+");
 
-    /** A new site below {@code parent}, which also decides the disk. */
+    /** Creates a site under {@code parent}, which also selects the disk. */
     static ServerSite below(Path parent) throws IOException {
         Path directory =
                 Files.createTempDirectory(Files.createDirectories(parent).toAbsolutePath(), "server-");
@@ -47,7 +47,9 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         return directory.resolve("output.txt");
     }
 
-    /** Writes the configuration: the same for every server, everything that matters to speed as it is by default. */
+    /**
+     * Writes the configuration. It is the same for every server, and leaves all performance settings at their defaults.
+     */
     void configure(Map<String, String> more) throws IOException {
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=2000",
@@ -61,7 +63,7 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         Files.write(config(), lines);
     }
 
-    /** Makes the servers of these sites one ensemble, the first of them server 1. */
+    /** Configures the servers of these sites as one ensemble, with ids starting at 1. */
     static void join(List<ServerSite> sites) throws IOException {
         Map<String, String> members = new LinkedHashMap<>();
         members.put("initLimit", "10");
@@ -77,7 +79,7 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         }
     }
 
-    /** The names of the snapshots there are. */
+    /** Returns the names of the existing snapshots. */
     Set<String> snapshots() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.map(file -> String.valueOf(file.getFileName()))

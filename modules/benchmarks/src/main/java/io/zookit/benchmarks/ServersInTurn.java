@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Servers that run at the same time on this machine and take turns: one is measured at a time, so that a busy moment of the machine does not
- * fall on one of them alone.
+ * Servers that run simultaneously but are measured alternately, so that temporary load on the machine does not affect
+ * only one of them.
  */
 final class ServersInTurn<T extends LoadTarget> implements AutoCloseable {
     private final List<T> servers = new ArrayList<>();
 
-    /** Makes a server, or an ensemble, of a command. */
+    /** Starts a server or an ensemble from a command. */
     @FunctionalInterface
     interface Starting<T extends LoadTarget> {
         T start(ServerCommand command) throws IOException, InterruptedException;
@@ -20,7 +20,7 @@ final class ServersInTurn<T extends LoadTarget> implements AutoCloseable {
 
     private ServersInTurn() {}
 
-    /** Starts one for each command; when one does not start, the others end. */
+    /** Starts a target for each command. If one fails to start, the others are stopped. */
     static <T extends LoadTarget> ServersInTurn<T> start(List<ServerCommand> commands, Starting<T> starting)
             throws IOException, InterruptedException {
         ServersInTurn<T> started = new ServersInTurn<>();
@@ -35,7 +35,7 @@ final class ServersInTurn<T extends LoadTarget> implements AutoCloseable {
         }
     }
 
-    /** All of them, each time in the reverse order. */
+    /** Returns all targets, reversing the order on each call. */
     List<T> next() {
         List<T> turns = List.copyOf(servers);
         Collections.reverse(servers);

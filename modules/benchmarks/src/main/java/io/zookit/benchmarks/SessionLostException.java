@@ -2,7 +2,7 @@ package io.zookit.benchmarks;
 
 import java.net.ProtocolException;
 
-/** The server does not go on with a session, or gives out none. */
+/** Thrown when the server refuses to resume or create a session. */
 final class SessionLostException extends ProtocolException {
     private static final long serialVersionUID = 1;
 

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sessions opened and closed again, many at a time. One operation is a connection, a session on it, and the end of both. */
+/**
+ * A load that opens and closes many sessions concurrently. One operation connects, creates a session, closes it and
+ * disconnects.
+ */
 final class SessionStorm implements AutoCloseable {
     static final int CONNECTIONS = 32;
 
@@ -23,7 +26,7 @@ final class SessionStorm implements AutoCloseable {
         this.target = target;
     }
 
-    /** Measures a server, or an ensemble whose servers get the connections in turn, and leaves no session behind. */
+    /** Measures a server or an ensemble, distributing connections round-robin, and closes all sessions. */
     static LoadResult run(LoadTarget target, Duration warmUp, Duration measured) throws IOException {
         try (SessionStorm storm = new SessionStorm(target)) {
             for (int number = 0; number < CONNECTIONS; number++) {
@@ -50,7 +53,7 @@ final class SessionStorm implements AutoCloseable {
         }
     }
 
-    /** Waits for the ends of the sessions there are. */
+    /** Waits until the remaining sessions are closed. */
     private void drain() throws IOException {
         int left = connections.size();
         while (left > 0) {

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What sessions cost, one server after the other: opening and closing them, telling many of one change, and keeping many that do
- * nothing.
+ * Measures the cost of sessions on each server: opening and closing them, notifying many watchers of one change, and
+ * keeping many idle sessions.
  */
 final class SessionTrial {
     private static final int WATCHERS = 1_000;
@@ -91,7 +91,7 @@ final class SessionTrial {
         for (long tick = 0; tick < ticks; tick++) {
             for (int i = 0; i < PINGS_PER_TICK; i++, next++) {
                 ClientSocket socket = sockets.get(next % sockets.size());
-                // The answer to the ping of the last time around.
+                // Discard the response to the previous ping.
                 socket.channel().read(replies.clear());
                 socket.channel().write(ping.rewind());
             }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What clients notice of snapshots. Two servers of a kind hold the same znodes and are under load in turns. One takes a snapshot after the other,
- * the other takes none.
+ * Measures the effect of snapshots on clients. Two servers of the same kind hold the same znodes and are measured
+ * alternately. One takes snapshots continuously, and the other takes none.
  */
 final class SnapshotTrial {
     private static final Scenario LOADED = Scenario.parse("set-100");
@@ -19,7 +19,7 @@ final class SnapshotTrial {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final int LOOKS_MAX = 240;
-    /** A server is at rest when it takes less than this share of a core. */
+    /** A server is idle when it uses less than this fraction of a core. */
     private static final double RESTING_SHARE = 0.1;
 
     private static final String HEADER = """
@@ -78,7 +78,7 @@ final class SnapshotTrial {
         return result;
     }
 
-    /** The last snapshot must not fall into the window of the other server. */
+    /** Waits until the server is idle, so that its last snapshot does not overlap the other server's window. */
     private static void awaitRest(ServerProcess server) throws IOException, InterruptedException {
         for (int look = 0; look < LOOKS_MAX; look++) {
             long before = ProcessCpu.nanos(server.id());

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How long a server without data takes from its launch to the first acknowledged write. The servers take turns. */
+/** Measures the time from launching an empty server to its first acknowledged write, alternating between servers. */
 final class StartTrial {
-    /** As the first start after an archive was unpacked. */
+    /** Represents the first startup after the distribution is unpacked, when there is no class archive. */
     private static final String WITHOUT_CLASSES = ServerCommand.ZOOKIT + " without its archive of classes";
 
     private final BenchmarkOptions options;
@@ -19,7 +19,7 @@ final class StartTrial {
         this.progress = progress;
     }
 
-    /** Starts each server as often as there are rounds, and returns the table. */
+    /** Starts each server once per round, and returns the table. */
     String run() throws IOException, InterruptedException {
         List<ServerCommand> commands = new ArrayList<>();
         for (ServerCommand command : options.servers()) {

@@ -10,10 +10,10 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /**
- * Opens a session, closes it, and begins again. Driver's thread only.
+ * Repeatedly opens and closes a session. Not thread-safe; used only by the driver thread.
  *
- * <p>The server closes the connection at the end of its session, and this side answers with a reset. So neither side keeps the port for a
- * minute, as it does after an ordinary end (TIME_WAIT), and a storm of any length has ports enough.
+ * <p>The server closes the connection when the session ends, and this side responds with a reset. That avoids TIME_WAIT
+ * on both sides, so a run of any length has enough ports.
  */
 final class StormConnection implements AutoCloseable {
     private static final int CONNECT_RESPONSE_BYTES = 41;
@@ -57,7 +57,7 @@ final class StormConnection implements AutoCloseable {
         begunNanos = System.nanoTime();
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_LINGER, RESET);
-        // On the loopback device that is done at once; what is measured comes after it.
+        // A loopback connect completes immediately; the measured work comes after it.
         channel.connect(address);
         channel.configureBlocking(false);
         channel.register(selector, SelectionKey.OP_READ, this);
@@ -71,15 +71,16 @@ final class StormConnection implements AutoCloseable {
         }
     }
 
-    /** When the present session was begun. */
+    /** Returns the start time of the current session. */
     long begunNanos() {
         return begunNanos;
     }
 
     /**
-     * Takes what has come.
+     * Reads the available input.
      *
-     * @return whether a session was opened and closed, and its connection by the server too; {@link #again} begins the next
+     * @return whether the session was opened and closed, and the server has closed the connection; {@link #again}
+     *     starts the next one
      */
     boolean receive() throws IOException {
         int count = channel.read(input);

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * One server beside another in one table, for people who want to know what they gain: a row for each load, with the columns of one server and of
- * three. All figures are medians.
+ * A summary that compares two servers, with a row for each load and columns for standalone and three-server setups. All
+ * figures are medians.
  */
 final class SummaryTable {
     private static final String HEADER = """
@@ -18,7 +18,7 @@ final class SummaryTable {
             |---|---:|---:|---:|---:|---:|---:|
             """;
 
-    /** Figures from here on are read without a fraction. */
+    /** Figures at or above this value are printed without decimals. */
     private static final double LARGE = 100;
 
     private final String own;
@@ -28,9 +28,10 @@ final class SummaryTable {
     private final Map<String, List<Outage>> outages = new LinkedHashMap<>();
 
     /**
-     * @param own the server that the table is about
-     * @param reference what it is compared with
-     * @param latency the load whose latency is shown instead of its throughput
+     *
+     * @param own the server under test
+     * @param reference the baseline server
+     * @param latency the load for which latency is shown instead of throughput
      */
     SummaryTable(String own, String reference, MeasuredLoad latency) {
         this.own = own;
@@ -54,7 +55,7 @@ final class SummaryTable {
         return rows.computeIfAbsent(load.title(), title -> new Row());
     }
 
-    /** The table, in markdown. */
+    /** Formats the table as Markdown. */
     String print() {
         StringBuilder text = new StringBuilder(HEADER);
         rows.forEach((title, row) ->
@@ -77,7 +78,10 @@ final class SummaryTable {
                         figure(cpu));
     }
 
-    /** With a plus when it may be more, because the driver was the limit; nothing when it may be less. */
+    /**
+     * Formats the throughput ratio. Adds a plus sign if the driver limited our server, and omits the ratio if it
+     * limited the baseline.
+     */
     private static String timesThroughput(List<LoadResult> ours, List<LoadResult> theirs) {
         if (theirs.stream().anyMatch(LoadResult::throughputIsVoid)) {
             return "-";
@@ -110,7 +114,7 @@ final class SummaryTable {
         return String.format(Locale.ROOT, value < LARGE ? "%.1f" : "%,.0f", value);
     }
 
-    /** The results of one load by server, of one server and of three. */
+    /** The results of one load by server name, for standalone and three-server setups. */
     private static final class Row {
         private final Map<String, List<LoadResult>> one = new LinkedHashMap<>();
         private final Map<String, List<LoadResult>> three = new LinkedHashMap<>();

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 
-/** All that one table tells of two kinds of servers: loads on one server and on three, and what clients notice when a leader is killed. */
+/** Runs all measurements for the summary of two servers: standalone loads, three-server loads, and leader failover. */
 final class SummaryTrial {
     private static final int ENSEMBLE_SIZE = 3;
     private static final int WATCHERS = 200;
 
-    /** Enough for the compilers of two slow cores, and little enough for a table in less than half an hour. */
+    /** Enough for JIT warm-up on two slow cores, while keeping the whole run under half an hour. */
     private static final int WARM_UP_WINDOWS = 3;
 
-    /** A kill takes a few seconds, and gives a figure that varies more than those of the loads. */
+    /** A kill takes only a few seconds, and its result varies more than those of the loads. */
     private static final int KILLS_PER_ROUND = 3;
 
     private static final MeasuredLoad ONE_IN_FLIGHT = load("set 100 B, one in flight: p50 latency", "set-100-1x1");

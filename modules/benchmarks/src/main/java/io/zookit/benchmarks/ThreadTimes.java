@@ -13,21 +13,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processor time of each thread of a process, read from Linux's {@code /proc}; empty on other systems.
+ * The CPU time of each thread of a process, read from Linux's {@code /proc}; empty on other systems.
  *
- * @param threads by the number the system gives them
+ * @param threads the times by native thread id
  */
 record ThreadTimes(Map<Long, ThreadTime> threads) {
-    /** Of no thread. */
+    /** The empty instance. */
     static final ThreadTimes NONE = new ThreadTimes(Map.of());
 
-    /** Linux shows these times to programs in hundredths of a second on every machine Java runs on. */
+    /** Linux reports these times in hundredths of a second on every platform that Java supports. */
     private static final double MICROS_PER_TICK = 10_000;
 
     private static final int USER_FIELD = 11;
     private static final int SYSTEM_FIELD = 12;
 
-    /** A line of a thread dump: the name, and the system's number in the form of this or of that Java version. */
+    /**
+     * Matches a thread's name and native id in a thread dump. The id is hexadecimal or decimal, depending on the Java
+     * version.
+     */
     private static final Pattern DUMP_LINE =
             Pattern.compile("^\"(.*)\" .*\\bnid=(0x[0-9a-f]+|\\d+)", Pattern.MULTILINE);
 
@@ -36,7 +39,7 @@ record ThreadTimes(Map<Long, ThreadTime> threads) {
             |---|---:|---:|
             """;
 
-    /** Keeps a copy. */
+    /** Makes a defensive copy. */
     ThreadTimes {
         threads = Map.copyOf(threads);
     }
@@ -69,7 +72,7 @@ record ThreadTimes(Map<Long, ThreadTime> threads) {
         return names;
     }
 
-    /** A table of the threads that had a hundredth of the time or more since {@code begin}, for each of so many operations. */
+    /** Formats the time per operation of each thread that used at least 1% of the CPU time since {@code begin}. */
     String since(ThreadTimes begin, long operations) {
         Map<String, ThreadTime> spent = new HashMap<>();
         threads.forEach((id, time) -> spent.merge(time.name, time.minus(begin.threads.get(id)), ThreadTime::plus));
@@ -90,9 +93,9 @@ record ThreadTimes(Map<Long, ThreadTime> threads) {
     /** The time of one thread, or of several of one name, in microseconds. */
     record ThreadTime(String name, double userMicros, double systemMicros) {
         /**
-         * Reads the line of a thread.
+         * Parses the stat line of a thread.
          *
-         * @param name what Java calls it, {@code null} when it does not know it: then the system's name is taken
+         * @param name the Java thread name, or {@code null} to use the native name
          */
         static ThreadTime parse(@Nullable String name, String line) {
             int nameEnd = line.lastIndexOf(')');
@@ -111,7 +114,7 @@ record ThreadTimes(Map<Long, ThreadTime> threads) {
             return new ThreadTime(name, userMicros + other.userMicros, systemMicros + other.systemMicros);
         }
 
-        /** Without what was spent before; a thread that is new had spent nothing. */
+        /** Subtracts an earlier reading, which is null for a new thread. */
         ThreadTime minus(@Nullable ThreadTime before) {
             return before == null
                     ? this

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One time for each server and round, printed as median, least and most. */
+/** Collects one duration for each server and round, and prints the median, minimum and maximum. */
 final class TimesTable {
     private final Map<String, List<Long>> millisByServer = new LinkedHashMap<>();
 
@@ -14,9 +14,7 @@ final class TimesTable {
         millisByServer.computeIfAbsent(server, name -> new ArrayList<>()).add(millis);
     }
 
-    /**
-     * @param measured what the times are
-     */
+    /** @param measured the description of the durations */
     String print(String measured) {
         StringBuilder text = new StringBuilder(
                 "| server | %s, median ms | least | most |%n|---|---:|---:|---:|%n".formatted(measured));

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Carries what is plain on this side by TLS to a server on this machine. Two threads for each connection. */
+/** Forwards plaintext connections over TLS to a local server, with two threads for each connection. */
 final class TlsTunnel implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 * 1024;
 
@@ -30,9 +30,9 @@ final class TlsTunnel implements AutoCloseable {
     }
 
     /**
-     * Opens one.
+     * Opens a tunnel.
      *
-     * @param port of the server, on the loopback address
+     * @param port the server's port on the loopback address
      */
     static TlsTunnel to(int port) throws IOException {
         ServerSocket entrance = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -78,7 +78,7 @@ final class TlsTunnel implements AutoCloseable {
         }
     }
 
-    /** Ends both when one has ended: the driver and the server notice. */
+    /** Copies one direction, and closes both sockets when it ends so that the driver and the server detect it. */
     private static void copy(Socket from, Socket to) {
         byte[] buffer = new byte[BUFFER_BYTES];
         try (from;
@@ -98,7 +98,7 @@ final class TlsTunnel implements AutoCloseable {
         entrance.close();
     }
 
-    /** The driver has made their keys itself. */
+    /** Trusts every server, because the driver generated their keys itself. */
     private static final class OwnServers implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

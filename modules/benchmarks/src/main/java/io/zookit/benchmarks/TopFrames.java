@@ -15,14 +15,14 @@ import jdk.jfr.consumer.RecordedThread;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * How often each frame was seen on top of a thread's stack. The recorder samples Java code and native code at different periods, so
- * the two are counted apart and shares are good within one of them only.
+ * Counts how often each frame is at the top of a thread's stack. The recorder samples Java and native code at different
+ * intervals, so they are counted separately and their percentages are not comparable.
  */
 final class TopFrames {
     private static final String JAVA_SAMPLE = "jdk.ExecutionSample";
     private static final String NATIVE_SAMPLE = "jdk.NativeMethodSample";
 
-    /** Native methods in which a thread waits and costs nothing. */
+    /** Native methods in which a thread waits without using CPU. */
     private static final Pattern WAITING = Pattern.compile("epollWait.*|wait0?|accept0?|poll0?|waitForProcessExit0");
 
     private static final Pattern SERVER_CODE = Pattern.compile("(io\\.zookit|org\\.apache\\.zookeeper)\\..*");
@@ -36,7 +36,7 @@ final class TopFrames {
     /**
      * Counts the samples of a recording.
      *
-     * @throws IOException when the file is no recording
+     * @throws IOException if the file is not a recording
      */
     static TopFrames read(Path recording) throws IOException {
         TopFrames frames = new TopFrames();
@@ -74,7 +74,7 @@ final class TopFrames {
                 .merge(frame, 1, Integer::sum);
     }
 
-    /** The top frame and, where that is a library's, the server's own code that called it. */
+    /** Returns the top frame and, if that belongs to a library, the server code that called it. */
     private static String frame(List<RecordedFrame> frames) {
         String top = name(frames.get(0).getMethod());
         return frames.stream()

@@ -14,22 +14,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Load before anything is measured, until the compilers of the servers have little left to do. A slow machine needs longer for that than a
- * fast one, and TLS longer than plain connections. Where the system does not tell the time of threads, one window of each load is all.
+ * Applies load before a measurement until the servers' JIT compilers are mostly idle. This takes longer on a slow
+ * machine and with TLS. If per-thread CPU times are unavailable, each load runs for one window.
  *
- * @param window length of one look at the compilers
- * @param windowsMax after so many of each load it is enough
+ * @param window the interval over which compiler activity is measured
+ * @param windowsMax the maximum number of windows for each load
  */
 record WarmUp(Duration window, int windowsMax) {
     /** Two minutes of each load at most. */
     static final WarmUp THOROUGH = new WarmUp(Duration.ofSeconds(5), 24);
 
-    /** Compilers are quiet when they have less than this share of the servers' processor time. */
+    /** The compilers are idle when they use less than this fraction of the servers' CPU time. */
     private static final double QUIET_SHARE = 0.05;
 
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
 
-    /** Puts a server under these loads in turn, under each until the compilers are quiet in a whole window of it. */
+    /** Alternates between the loads, running each until the compilers are idle for a whole window. */
     void run(LoadTarget server, List<MeasuredLoad> loads) throws IOException {
         List<MeasuredLoad> left = new ArrayList<>(loads);
         for (int turn = 0; turn < windowsMax && !left.isEmpty(); turn++) {
@@ -44,7 +44,7 @@ record WarmUp(Duration window, int windowsMax) {
         }
     }
 
-    /** Microseconds of threads that are still there; a compiler thread that has ended had little to do. */
+    /** Returns the microseconds used by live threads. A compiler thread that has ended had little work. */
     static double spent(Map<Path, Double> before, Map<Path, Double> after) {
         return after.entrySet().stream()
                 .mapToDouble(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0.0))
@@ -72,7 +72,7 @@ record WarmUp(Duration window, int windowsMax) {
                 micros.put(thread, time.totalMicros());
             }
         } catch (NoSuchFileException ended) {
-            // Between the list and the look at it.
+            // The thread ended after it was listed.
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -6,8 +6,8 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 
 /**
- * One znode that many sessions watch, changed again and again, each time when all have heard of the change before. One operation is an event
- * at one of the sessions, with the read by which it watches again.
+ * A load that repeatedly changes a znode watched by many sessions, each time after all have received the previous
+ * event. One operation is an event at one session, plus the read that sets its next watch.
  */
 final class WatchFanOut {
     private static final long SELECT_MILLIS = 10_000;
@@ -27,14 +27,14 @@ final class WatchFanOut {
         this.selector = selector;
     }
 
-    /** Measures a server, or an ensemble whose servers get the watchers in turn, and leaves no session behind. */
+    /** Measures a server or an ensemble, distributing watchers round-robin, and closes all sessions. */
     static LoadResult run(LoadTarget target, int watchers, Duration warmUp, Duration measured) throws IOException {
         try (Selector selector = Selector.open();
                 ClientSockets sockets = new ClientSockets()) {
             WatchFanOut fanOut = new WatchFanOut(target, watchers, sockets.open(target.address(0)), selector);
             for (int number = 0; number < watchers; number++) {
                 ClientSocket socket = sockets.open(target.address(number));
-                // A write, so that the server of this session has the znode too.
+                // Use a write, which ensures that this session's server has the znode.
                 socket.create(WATCHED);
                 WatchingConnection.begin(socket, selector, WATCHED);
             }
@@ -61,7 +61,7 @@ final class WatchFanOut {
         return changes;
     }
 
-    /** Waits until each session has heard of the last change and watches again. */
+    /** Waits until every session has received the last event and set its next watch. */
     private void awaitWatches() throws IOException {
         int left = watchers;
         while (left > 0) {

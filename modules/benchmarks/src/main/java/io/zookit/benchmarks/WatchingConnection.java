@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 
-/** A session that watches one znode: whenever it changes, it is read again, which sets the next watch. Driver's thread only. */
+/**
+ * A session that watches one znode, and reads it after each change to set the next watch. Not thread-safe; used only by
+ * the driver thread.
+ */
 final class WatchingConnection {
     private static final int NOTIFICATION_XID = -1;
     private static final int NODE_DATA_CHANGED = 3;
@@ -28,11 +31,11 @@ final class WatchingConnection {
     }
 
     /**
-     * Asks for the first watch.
+     * Sets the first watch.
      *
-     * @param socket closed by its owner
-     * @param selector gets the connection as an attachment
-     * @param path what is watched
+     * @param socket the connection, which the caller closes
+     * @param selector the selector to register with; the connection is the key's attachment
+     * @param path the znode to watch
      */
     static void begin(ClientSocket socket, Selector selector, String path) throws IOException {
         WatchingConnection connection = new WatchingConnection(socket, path);
@@ -50,9 +53,9 @@ final class WatchingConnection {
     }
 
     /**
-     * Takes what has come.
+     * Reads the available input.
      *
-     * @return whether the znode is watched since
+     * @return whether the watch has now been set
      */
     boolean receive() throws IOException {
         if (socket.channel().read(input) < 0) {
@@ -82,7 +85,7 @@ final class WatchingConnection {
         return watches;
     }
 
-    /** When the last event came. */
+    /** Returns the arrival time of the last event. */
     long heardNanos() {
         return heardNanos;
     }

@@ -1,6 +1,6 @@
 package io.zookit.benchmarks;
 
-/** One kind of request the driver sends: its operation code, and how long the body of a good reply is (client protocol). */
+/** A kind of request that the driver sends, with its opcode and the body length of a successful response. */
 public enum Workload {
     /** Reads the data of a znode. */
     GET(4),
@@ -8,25 +8,27 @@ public enum Workload {
     /** Replaces the data of a znode, whatever its version. */
     SET(5),
 
-    /** Makes a persistent znode under a path that was not used before. */
+    /** Creates a persistent znode at a new path. */
     CREATE(1),
 
-    /** Asks for the stat of a znode. */
+    /** Reads the stat of a znode. */
     EXISTS(3),
 
     /** Reads nine times out of ten, and sets once. */
     MIXED(0),
 
-    /** Makes a persistent sequential znode: the server adds the number. */
+    /** Creates a persistent sequential znode. */
     SEQUENTIAL(1),
 
     /** Replaces the data of {@link #znodes} znodes in one transaction, which counts as one operation. */
     MULTI(14),
 
-    /** Removes what {@link #CREATE} and {@link #SEQUENTIAL} made: the driver cleans up with it. */
+    /** Deletes the znodes of {@link #CREATE} and {@link #SEQUENTIAL} during cleanup. */
     DELETE(2);
 
-    /** In a multi, the type of each operation and of its result, a flag and an error go before it; after the last comes another such header. */
+    /**
+     * The size of the header (type, flag, error) before each operation or result of a multi, and after the last one.
+     */
     static final int MULTI_HEADER_BYTES = 9;
 
     private static final int STAT_BYTES = 68;
@@ -43,22 +45,22 @@ public enum Workload {
         return operation;
     }
 
-    /** Whether each request makes a znode; the others go round and round over znodes that are there. */
+    /** Returns whether each request creates a znode. Other workloads cycle through existing znodes. */
     boolean makesZnodes() {
         return this == CREATE || this == SEQUENTIAL;
     }
 
-    /** How many znodes one request is about. */
+    /** Returns the number of znodes that one request accesses. */
     int znodes() {
         return this == MULTI ? MULTI_ZNODES : 1;
     }
 
-    /** After how many requests the kinds of them repeat. */
+    /** Returns the number of requests after which the sequence of kinds repeats. */
     int period() {
         return this == MIXED ? MIXED_PERIOD : 1;
     }
 
-    /** What the request of a number is; this, unless it is mixed. */
+    /** Returns the kind of the request with the given number, which varies only for a mixed workload. */
     Workload at(int number) {
         if (this != MIXED) {
             return this;
@@ -66,7 +68,7 @@ public enum Workload {
         return number % MIXED_PERIOD == MIXED_PERIOD - 1 ? SET : GET;
     }
 
-    /** Bytes after the header of a good reply. */
+    /** Returns the body length of a successful response. */
     int replyBodyBytes(int valueBytes) {
         return switch (this) {
             case GET -> 4 + valueBytes + STAT_BYTES;

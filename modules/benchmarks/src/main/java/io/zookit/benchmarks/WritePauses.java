@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When no client of many had a write acknowledged. With many clients that write in turn, acknowledgements come all the time; a pause is
- * a longer time without any.
+ * Records the intervals in which no client had a write acknowledged. Many clients produce a steady stream of
+ * acknowledgments, so a long gap indicates a pause in service.
  */
 final class WritePauses {
     private final long shortestNanos;
@@ -13,15 +13,16 @@ final class WritePauses {
     private long lastNanos;
 
     /**
-     * @param shortestNanos what is shorter is no pause
-     * @param nowNanos the beginning, which counts as an acknowledgement
+     *
+     * @param shortestNanos the shortest gap that counts as a pause
+     * @param nowNanos the start time, which is treated as an acknowledgment
      */
     WritePauses(long shortestNanos, long nowNanos) {
         this.shortestNanos = shortestNanos;
         this.lastNanos = nowNanos;
     }
 
-    /** A write was acknowledged. Any thread; calls may come late, and then change nothing. */
+    /** Records an acknowledged write. Thread-safe; calls that arrive out of order have no effect. */
     synchronized void acknowledged(long nowNanos) {
         long gap = nowNanos - lastNanos;
         if (gap >= shortestNanos) {

@@ -1,13 +1,13 @@
 package io.zookit.benchmarks;
 
 /**
- * Znodes of one connection's directory whose numbers follow each other.
+ * A range of consecutively numbered znodes under one connection's parent.
  *
- * @param first the number of the first
- * @param count how many; {@link Integer#MAX_VALUE} for as many as there will be
+ * @param first the first number
+ * @param count the number of znodes, or {@link Integer#MAX_VALUE} for an unbounded range
  */
 record ZnodeRange(int first, int count) {
-    /** The number of a znode when requests go round and round over all of them. */
+    /** Returns the znode number for a request, cycling through the range. */
     int at(long turn) {
         return first + (int) (turn % count);
     }

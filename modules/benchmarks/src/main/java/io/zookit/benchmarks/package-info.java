@@ -1,5 +1,5 @@
 /**
- * A load driver for anything that speaks the ZooKeeper client protocol, and what is measured with it.
+ * A load driver and benchmarks for any server that implements the ZooKeeper client protocol.
  *
  * <pre>
  * Main ─► SummaryTrial ─► Comparison, FailoverTrial; MemoryTrial, ProfileTrial and others
@@ -8,8 +8,8 @@
  *         ServerProcess (ServerCommand, ServerSite)   LoadDriver ─► LoadConnection ─► FrameBlock
  * </pre>
  *
- * <p>The driver writes and reads the protocol by itself and not with our codec: a mistake in ours shows here, and the driver stays
- * cheap enough to leave the machine to the server.
+ * <p>The driver has its own protocol code instead of using Zookit's codec. This exposes bugs in that codec, and keeps
+ * the driver cheap enough to leave the CPU to the server.
  */
 @NullMarked
 package io.zookit.benchmarks;
