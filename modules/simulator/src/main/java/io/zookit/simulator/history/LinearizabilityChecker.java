@@ -76,7 +76,7 @@ public final class LinearizabilityChecker {
         }
     }
 
-    /** What was decided at one depth of the search. */
+    /** The choice made at one depth of the search. */
     private record Choice<S>(Moment moment, S stateBefore) {}
 
     private record Configuration<S>(BitSet done, S state) {}
