@@ -186,6 +186,27 @@ final class NetworkKeys {
                     1_000_000,
                     "Watches of one connection; a request for another is answered with error -125; 0: no limit."),
             prefixed(
+                    "limits.watchBytes",
+                    number(-1, Long.MAX_VALUE, "bytes"),
+                    -1,
+                    "Memory for the watches of all connections; a request for more fails with error -125; -1: a quarter of the heap; 0: no limit."),
+            prefixed(
+                    "limits.watchBytesPerConnection",
+                    number(-1, Long.MAX_VALUE, "bytes"),
+                    -1,
+                    "Memory for the watches of one connection; a request for more fails with error -125; -1: half of limits.watchBytes; 0: no limit."),
+            prefixed(
+                    "multiRead.maxOps",
+                    number(0, Integer.MAX_VALUE, "").orLeast(),
+                    0,
+                    "Reads in one multiRead; a request with more fails with error -8; 0: no limit."),
+            prefixed(
+                    "multiRead.maxResponseBytes",
+                    number(0, Long.MAX_VALUE, "bytes").orLeast(),
+                    0,
+                    "Bytes of data and child names that one multiRead may return; a request for more fails with error -8; 0: only"
+                            + " limits.unreadAnswerBytes applies."),
+            prefixed(
                     "limits.ephemeralsPerSession",
                     number(0, Integer.MAX_VALUE, ""),
                     1_000_000,

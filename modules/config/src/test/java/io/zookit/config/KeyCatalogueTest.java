@@ -93,6 +93,7 @@ class KeyCatalogueTest {
                     || (key.isPattern() && !key.name().startsWith("limits."))
                     || KeyCatalogue.isForeign(key)
                     || key.name().startsWith("metricsProvider.")
+                    || key.name().startsWith("multiRead.")
                     || key.name().equals("jute.maxbuffer.extrasize");
             assertEquals(!known, key.isOurs(), key.name());
         }

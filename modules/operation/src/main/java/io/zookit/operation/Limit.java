@@ -28,6 +28,14 @@ public enum Limit {
     PROOF("unauthenticated_requests_rejected", "enforce.auth.schemes"),
     /** The number of watches of one connection. */
     WATCHES("watches_rejected", "limits.watchesPerConnection"),
+    /** The memory for the watches of one connection. */
+    CONNECTION_WATCH_BYTES("watch_bytes_per_connection_rejected", "limits.watchBytesPerConnection"),
+    /** The memory for the watches of all connections. */
+    WATCH_BYTES("watch_bytes_total_rejected", "limits.watchBytes"),
+    /** The number of reads in one multiRead. */
+    MULTI_READ_OPS("multi_read_ops_rejected", "multiRead.maxOps"),
+    /** The response size of one multiRead. */
+    MULTI_READ_BYTES("multi_read_bytes_rejected", "multiRead.maxResponseBytes"),
     /** The number of ephemeral znodes of one session. */
     EPHEMERALS("ephemerals_rejected", "limits.ephemeralsPerSession"),
     /** A quota whose violations are only reported. */

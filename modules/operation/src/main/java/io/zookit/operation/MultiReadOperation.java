@@ -74,4 +74,16 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
         }
         return bytes;
     }
+
+    @Override
+    public long readableBytes(MultiRead request, ReadContext context) {
+        long bytes = 0;
+        for (Part part : request.parts()) {
+            String path = part.request().path();
+            if (context.mayRead(path, context.find(path)) == ErrorCode.OK) {
+                bytes += Math.max(0, part.operation().answerBytes(part.request(), context));
+            }
+        }
+        return bytes;
+    }
 }

@@ -32,8 +32,8 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
         return appliedZxid;
     }
 
-    /** Returns whether the connection is closed after the response. */
-    default boolean endsConnection() {
+    /** Returns whether the connection is closed after a response with the given result. */
+    default boolean endsConnectionAfter(ErrorCode result) {
         return false;
     }
 
@@ -43,5 +43,13 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
      */
     default long answerBytes(R request, ReadContext context) {
         return 0;
+    }
+
+    /**
+     * Returns the size by which a request may be refused. An operation that can be refused for its size excludes the
+     * znodes that the caller may not read, so that a refusal does not reveal how large they are.
+     */
+    default long readableBytes(R request, ReadContext context) {
+        return answerBytes(request, context);
     }
 }

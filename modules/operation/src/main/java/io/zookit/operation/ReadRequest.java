@@ -51,6 +51,11 @@ public final class ReadRequest<B extends RequestBody> extends Request {
         return body == null ? 0 : operation.answerBytes(body, context);
     }
 
+    /** Returns the result of {@link ReadOperation#readableBytes}. */
+    public long readableBytes(ReadContext context) {
+        return body == null ? 0 : operation.readableBytes(body, context);
+    }
+
     /**
      * Returns the zxid for the response header.
      *
@@ -60,8 +65,8 @@ public final class ReadRequest<B extends RequestBody> extends Request {
         return operation.replyZxid(appliedZxid);
     }
 
-    /** Returns whether the connection is closed after the response. */
-    public boolean endsConnection() {
-        return operation.endsConnection();
+    /** Returns whether the connection is closed after a response with the given result. */
+    public boolean endsConnectionAfter(ErrorCode result) {
+        return operation.endsConnectionAfter(result);
     }
 }

@@ -47,7 +47,7 @@ public final class Refusal implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public boolean endsConnection() {
+    public boolean endsConnectionAfter(ErrorCode result) {
         return closes;
     }
 

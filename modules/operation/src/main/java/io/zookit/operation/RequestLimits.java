@@ -8,16 +8,34 @@ import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
 
 /**
- * Enforces per-client limits and quotas; a violation fails with {@link ErrorCode#QUOTA_EXCEEDED}. Used on the state
- * thread.
+ * Enforces per-client limits and quotas. Used on the state thread.
  *
  * @param watchesPerConnection the maximum number of watches per connection; 0 for no limit
  * @param ephemeralsPerSession the maximum number of ephemeral znodes per session; 0 for no limit
  * @param enforceQuota whether a write that exceeds a hard quota fails
+ * @param watchBudget the memory limits for watches
+ * @param multiRead the limits for one multiRead
  * @param listener is notified of each violation
  */
 public record RequestLimits(
-        int watchesPerConnection, int ephemeralsPerSession, boolean enforceQuota, LimitListener listener) {
+        int watchesPerConnection,
+        int ephemeralsPerSession,
+        boolean enforceQuota,
+        WatchBudget watchBudget,
+        MultiReadLimits multiRead,
+        LimitListener listener) {
+
+    /** Creates limits that restrict neither watch memory nor multiRead. */
+    public RequestLimits(
+            int watchesPerConnection, int ephemeralsPerSession, boolean enforceQuota, LimitListener listener) {
+        this(
+                watchesPerConnection,
+                ephemeralsPerSession,
+                enforceQuota,
+                WatchBudget.UNLIMITED,
+                MultiReadLimits.UNLIMITED,
+                listener);
+    }
 
     /**
      * Checks whether a client may set a watch. Setting an existing watch is always allowed. Returns OK or the error
@@ -27,7 +45,7 @@ public record RequestLimits(
         boolean fits = watchesPerConnection == 0
                 || watches.watchCount(caller) < watchesPerConnection
                 || watches.contains(path, caller, type);
-        return fits ? ErrorCode.OK : tooManyWatches(caller);
+        return fits ? checkWatchBytes(watches, path, type, caller) : tooManyWatches(caller);
     }
 
     /**
@@ -39,7 +57,39 @@ public record RequestLimits(
         boolean fits = watchesPerConnection == 0
                 || has < watchesPerConnection
                 || has + watches.watchesMore(path, caller, type) <= watchesPerConnection + 1L;
-        return fits ? ErrorCode.OK : tooManyWatches(caller);
+        return fits ? checkWatchBytes(watches, path, type, caller) : tooManyWatches(caller);
+    }
+
+    private ErrorCode checkWatchBytes(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
+        Limit exceeded = watchBudget.exceededBy(watches, path, type, caller);
+        if (exceeded == null) {
+            return ErrorCode.OK;
+        }
+        listener.bit(
+                exceeded,
+                () -> "watch memory limit reached: session 0x" + Long.toHexString(caller.sessionId()) + " uses "
+                        + watches.bytes(caller) + " bytes, all sessions use " + watches.bytes()
+                        + "; refused a watch on a path of " + path.length() + " characters");
+        return ErrorCode.QUOTA_EXCEEDED;
+    }
+
+    /**
+     * Checks a multiRead against its limits. Returns OK or, as Apache ZooKeeper does, BAD_ARGUMENTS.
+     *
+     * @param reads the number of reads in the request
+     * @param responseBytes the size of the data and child names that they would return
+     */
+    public ErrorCode mayMultiRead(int reads, long responseBytes, Caller caller) {
+        boolean tooMany = multiRead.maxOps() > 0 && reads > multiRead.maxOps();
+        boolean tooLarge = multiRead.maxResponseBytes() > 0 && responseBytes > multiRead.maxResponseBytes();
+        if (!tooMany && !tooLarge) {
+            return ErrorCode.OK;
+        }
+        listener.bit(
+                tooMany ? Limit.MULTI_READ_OPS : Limit.MULTI_READ_BYTES,
+                () -> "multiRead too large: session 0x" + Long.toHexString(caller.sessionId()) + ", " + reads
+                        + " reads, " + responseBytes + " response bytes; refused");
+        return ErrorCode.BAD_ARGUMENTS;
     }
 
     private ErrorCode tooManyWatches(Caller caller) {

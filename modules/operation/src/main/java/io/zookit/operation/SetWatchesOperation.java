@@ -87,7 +87,16 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
         return allSet ? ErrorCode.OK : ErrorCode.QUOTA_EXCEEDED;
     }
 
-    /** Restores the watches of one kind. Returns false if the watch limit is reached before all are set. */
+    /**
+     * Closes the connection if a watch was refused. Apache ZooKeeper's clients ignore the result of this request and
+     * would wait forever for the events. After a disconnect they restore their watches on another server.
+     */
+    @Override
+    public boolean endsConnectionAfter(ErrorCode result) {
+        return result == ErrorCode.QUOTA_EXCEEDED;
+    }
+
+    /** Restores the watches of one kind. Returns false if a watch limit is reached before all are set. */
     private static boolean setAgain(WatchCatchUp kind, List<String> paths, long since, ReadContext context) {
         for (String path : paths) {
             Znode node = context.find(path);

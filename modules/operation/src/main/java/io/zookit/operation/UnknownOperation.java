@@ -32,7 +32,7 @@ enum UnknownOperation implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public boolean endsConnection() {
+    public boolean endsConnectionAfter(ErrorCode result) {
         return true;
     }
 }

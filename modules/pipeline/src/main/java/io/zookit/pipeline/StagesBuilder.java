@@ -7,9 +7,11 @@ import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.monitoring.usage.UsageSamples;
 import io.zookit.monitoring.words.Words;
 import io.zookit.operation.AccessControl;
+import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.Operations;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.UserNames;
+import io.zookit.operation.WatchBudget;
 import io.zookit.pipeline.arrival.AcceptStage;
 import io.zookit.pipeline.arrival.ArrivalStages;
 import io.zookit.pipeline.arrival.AuthenticateStage;
@@ -28,6 +30,7 @@ import io.zookit.pipeline.limits.ConnectGate;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateLimits;
 import io.zookit.pipeline.limits.RateReport;
+import io.zookit.pipeline.limits.SizeLimits;
 import io.zookit.pipeline.limits.TokenBucket;
 import io.zookit.pipeline.log.FreeSpaceStep;
 import io.zookit.pipeline.log.LogQueue;
@@ -128,8 +131,14 @@ public final class StagesBuilder {
         this.users = new UserNames(access);
         this.bites = new LimitBites(parts.clock());
         this.limits = options.limits();
+        SizeLimits sizes = limits.sizes();
         this.requestLimits = new RequestLimits(
-                limits.watchesPerConnection(), limits.ephemeralsPerSession(), limits.enforceQuota(), bites);
+                limits.watchesPerConnection(),
+                limits.ephemeralsPerSession(),
+                limits.enforceQuota(),
+                new WatchBudget(sizes.watchBytesPerConnection(), sizes.watchBytes()),
+                new MultiReadLimits(sizes.multiReadOps(), sizes.multiReadBytes()),
+                bites);
         this.inFlight = new BytesInFlight(limits.largeRequestBytes(), options.bytesInFlightMax());
         this.logged = new Logged(recovered.replayed(), recovered.replayedBytes());
         this.freeSpace = new FreeSpaceStep(

@@ -11,6 +11,7 @@ import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateRule;
 import io.zookit.pipeline.limits.RateRules;
 import io.zookit.pipeline.limits.RefusalChance;
+import io.zookit.pipeline.limits.SizeLimits;
 import io.zookit.pipeline.limits.Staleness;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.NewSessions;
@@ -31,6 +32,9 @@ final class PipelineSettings {
 
     /** By default, responses that clients have not read yet may use up to 1/4 of the heap. */
     private static final int UNREAD_HEAP_SHARE = 4;
+
+    /** By default, watches may use up to 1/4 of the heap. */
+    private static final int WATCH_HEAP_SHARE = 4;
 
     /**
      * The history of recent changes may use 1/128 of the heap. That covers many seconds, enough for a client to
@@ -137,7 +141,20 @@ final class PipelineSettings {
                 new RateRules(
                         rates(config, RateLine.PATHS),
                         rates(config, RateLine.USERS),
-                        config.flag("limits.enforceRates")));
+                        config.flag("limits.enforceRates")),
+                sizes(config));
+    }
+
+    /** Returns the size limits. By default, one connection may use half of the memory for watches. */
+    private static SizeLimits sizes(Config config) {
+        long configured = config.number("limits.watchBytes");
+        long total = configured < 0 ? Runtime.getRuntime().maxMemory() / WATCH_HEAP_SHARE : configured;
+        long perConnection = config.number("limits.watchBytesPerConnection");
+        return new SizeLimits(
+                perConnection < 0 ? total / 2 : perConnection,
+                total,
+                whole(config, "multiRead.maxOps"),
+                config.number("multiRead.maxResponseBytes"));
     }
 
     private static List<RateRule> rates(Config config, String kind) {

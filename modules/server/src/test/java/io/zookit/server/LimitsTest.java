@@ -162,6 +162,98 @@ class LimitsTest {
         }
     }
 
+    @Test
+    void everyRequestThatSetsAWatchIsLimitedInBytes() {
+        String first = "/" + "a".repeat(1_000);
+        String second = "/" + "b".repeat(1_000);
+        for (String key : List.of("limits.watchBytesPerConnection", "limits.watchBytes")) {
+            try (TestServer server = TestServer.start(
+                            directory.resolve(key),
+                            "limits.watchBytesPerConnection",
+                            key.endsWith("Bytes") ? "0" : "2000",
+                            "limits.watchBytes",
+                            key.endsWith("Bytes") ? "2000" : "0");
+                    RawClient client = RawClient.open(server.address())) {
+                client.create(first, "", 0);
+                client.create(second, "", 0);
+                assertEquals(0, client.getData(first, true).error());
+                assertEquals(EXCEEDED, client.getData(second, true).error());
+                assertEquals(EXCEEDED, client.exists(second + "/absent", true).error());
+                assertEquals(EXCEEDED, children(client, second).error());
+                assertEquals(EXCEEDED, addWatch(client, second).error());
+                assertEquals(0, client.getData(first, true).error(), "the watch exists already");
+                assertEquals(0, client.getData(second, false).error());
+                client.setData(first, "x", -1);
+                assertEquals(0, client.getData(second, true).error(), "the first watch has fired");
+            }
+        }
+    }
+
+    @Test
+    void aConnectionWhoseWatchesCannotBeRestoredIsClosed() {
+        try (TestServer server = TestServer.start(directory, "limits.watchBytesPerConnection", "1000");
+                RawClient client = RawClient.open(server.address())) {
+            assertEquals(0, restoreWatch(client, "/short").error());
+            assertEquals(EXCEEDED, restoreWatch(client, "/" + "a".repeat(1_000)).error());
+            assertTrue(client.isClosedByServer());
+        }
+    }
+
+    private static Frame restoreWatch(RawClient client, String absentPath) {
+        return client.call(OpCode.SET_WATCHES, writer -> {
+            writer.writeLong(0);
+            writer.writeStrings(List.of());
+            writer.writeStrings(List.of(absentPath));
+            writer.writeStrings(List.of());
+        });
+    }
+
+    @Test
+    void multiReadIsLimitedInReadsAndBytes() {
+        int refused = ErrorCode.BAD_ARGUMENTS.code();
+        try (TestServer server =
+                        TestServer.start(directory, "multiRead.maxOps", "3", "multiRead.maxResponseBytes", "200");
+                RawClient client = RawClient.open(server.address())) {
+            client.create("/small", "x", 0);
+            client.create("/large", "x".repeat(100), 0);
+            client.create("/small/" + "n".repeat(96), "", 0);
+            assertEquals(0, multiRead(client, OpCode.GET_DATA, "/small", 3).error());
+            assertEquals(
+                    refused, multiRead(client, OpCode.GET_DATA, "/small", 4).error());
+            assertEquals(0, multiRead(client, OpCode.GET_DATA, "/large", 2).error());
+            assertEquals(
+                    refused, multiRead(client, OpCode.GET_DATA, "/large", 3).error());
+            assertEquals(0, multiRead(client, OpCode.GET_CHILDREN, "/small", 2).error());
+            assertEquals(
+                    refused, multiRead(client, OpCode.GET_CHILDREN, "/small", 3).error());
+            client.call(OpCode.SET_ACL, writer -> {
+                writer.writeString("/large");
+                writer.writeAcls(Acl.NOBODY);
+                writer.writeInt(-1);
+            });
+            assertEquals(0, multiRead(client, OpCode.GET_DATA, "/large", 3).error(), "unreadable data does not count");
+        }
+    }
+
+    @Test
+    void multiReadHasNoLimitOnReadsByDefaultOrWithNegativeValues() {
+        try (TestServer server = TestServer.start(directory, "multiRead.maxResponseBytes", "-1");
+                RawClient client = RawClient.open(server.address())) {
+            assertEquals(0, multiRead(client, OpCode.GET_CHILDREN, "/", 2_000).error());
+        }
+    }
+
+    private static Frame multiRead(RawClient client, OpCode read, String path, int count) {
+        return client.call(OpCode.MULTI_READ, writer -> {
+            for (int i = 0; i < count; i++) {
+                header(writer, read.code(), false);
+                writer.writeString(path);
+                writer.writeBoolean(false);
+            }
+            header(writer, -1, true);
+        });
+    }
+
     private static Frame addWatch(RawClient client, String path) {
         return client.call(OpCode.ADD_WATCH, writer -> {
             writer.writeString(path);

@@ -8,6 +8,8 @@ final class KnownWatcher<W> extends Hashed implements Watchers<W> {
     final OpenSet<WatchedPath<W>> paths = new OpenSet<>();
     /** The number of its watches, counted as in {@link WatchTable#watchCount}. */
     int watchCount;
+    /** The memory of its watches, counted as in {@link WatchTable#bytes(Object)}. */
+    long bytes;
     /** The last event queued for this watcher, so that it gets an event once even if several of its watches match. */
     long toldOf;
 

@@ -22,6 +22,7 @@ public final class WatchTable<W> {
     private final IdentityHashMap<W, KnownWatcher<W>> watchers = new IdentityHashMap<>();
     private int nextSerial;
     private long watchCount;
+    private long bytes;
     private int recursiveCount;
 
     private final EventQueue<W> events = new EventQueue<>();
@@ -62,8 +63,10 @@ public final class WatchTable<W> {
             return false;
         }
         count(known, watched.tablesOnlyBy(mode, known));
+        bytes += WatchBytes.WATCH + (watched.isEmpty() ? watched.bytes : 0);
         watched.add(mode, known);
-        known.paths.add(watched);
+        boolean firstOnPath = known.paths.add(watched);
+        known.bytes += WatchBytes.WATCH + (firstOnPath ? watched.bytes : 0);
         if (mode == WatchMode.RECURSIVE) {
             recursiveCount++;
         }
@@ -113,7 +116,10 @@ public final class WatchTable<W> {
     /** Updates the counts and the watcher's entry after one of its modes was removed from a path. */
     private void removed(WatchedPath<W> watched, KnownWatcher<W> known, WatchMode mode) {
         count(known, -watched.tablesOnlyBy(mode, known));
+        bytes -= WatchBytes.WATCH;
+        known.bytes -= WatchBytes.WATCH;
         if (!watched.hasAny(known)) {
+            known.bytes -= watched.bytes;
             known.paths.remove(watched);
             if (known.paths.size() == 0) {
                 watchers.remove(known.watcher);
@@ -124,6 +130,7 @@ public final class WatchTable<W> {
     private void dropIfEmpty(WatchedPath<W> watched) {
         if (watched.isEmpty()) {
             paths.remove(watched);
+            bytes -= watched.bytes;
         }
     }
 
@@ -142,8 +149,9 @@ public final class WatchTable<W> {
             WatchedPath<W> watched = known.paths.at(slot);
             if (watched != null) {
                 for (WatchMode mode : WatchMode.values()) {
-                    if (watched.remove(mode, known) && mode == WatchMode.RECURSIVE) {
-                        recursiveCount--;
+                    if (watched.remove(mode, known)) {
+                        bytes -= WatchBytes.WATCH;
+                        recursiveCount -= mode == WatchMode.RECURSIVE ? 1 : 0;
                     }
                 }
                 dropIfEmpty(watched);
@@ -255,6 +263,44 @@ public final class WatchTable<W> {
         WatchedPath<W> watched = paths.find(path);
         KnownWatcher<W> known = watchers.get(watcher);
         return watched == null || known == null ? mode.tables() : watched.tablesOnlyBy(mode, known);
+    }
+
+    /** Returns the estimated memory of all watches. A path counts once, however many watchers it has. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns the estimated memory of a watcher's watches. Its paths count in full, even if others watch them too. */
+    public long bytes(W watcher) {
+        KnownWatcher<W> known = watchers.get(watcher);
+        return known == null ? 0 : known.bytes;
+    }
+
+    /**
+     * The memory that a watch would add. Both values are 0 if the watch exists.
+     *
+     * @param watcherBytes the increase of {@link WatchTable#bytes(Object)}
+     * @param tableBytes the increase of {@link WatchTable#bytes()}
+     */
+    public record Cost(long watcherBytes, long tableBytes) {}
+
+    /**
+     * Returns the memory that adding a watch would take.
+     *
+     * @param type the type of the watch; not ANY
+     */
+    public Cost cost(String path, W watcher, WatcherType type) {
+        WatchedPath<W> watched = paths.find(path);
+        if (watched == null) {
+            long whole = WatchBytes.WATCH + WatchBytes.of(path);
+            return new Cost(whole, whole);
+        }
+        KnownWatcher<W> known = watchers.get(watcher);
+        if (known == null || !watched.hasAny(known)) {
+            return new Cost((long) WatchBytes.WATCH + watched.bytes, WatchBytes.WATCH);
+        }
+        long added = watched.has(WatchMode.of(type), known) ? 0 : WatchBytes.WATCH;
+        return new Cost(added, added);
     }
 
     /** Returns the number of watches on a path, in constant time. A watcher counts once for each of its modes. */

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 /** A watched path with one set of watchers per mode. */
 final class WatchedPath<W> extends Hashed {
     final String path;
+    /** The memory of this entry, without its watches. */
+    final int bytes;
+
     private @Nullable Watchers<W> data;
     private @Nullable Watchers<W> child;
     private @Nullable Watchers<W> persistent;
@@ -13,6 +16,7 @@ final class WatchedPath<W> extends Hashed {
     WatchedPath(String path, int hash) {
         super(hash);
         this.path = path;
+        this.bytes = (int) Math.min(Integer.MAX_VALUE, WatchBytes.of(path));
     }
 
     @Nullable

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param freeSpace the free disk space below which client writes are rejected
  * @param connections the rate limit for connect requests
  * @param rates the request rate limits per path and per user
+ * @param sizes the limits for watch memory and for multiRead
  */
 public record Limits(
         Set<String> requiredSchemes,
@@ -28,9 +29,36 @@ public record Limits(
         int ephemeralsPerSession,
         FreeSpaceFloor freeSpace,
         ConnectionRate connections,
-        RateRules rates) {
+        RateRules rates,
+        SizeLimits sizes) {
     /** The length up to which the number of ring slots is a sufficient bound on the memory of requests. */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
+
+    /** Creates limits that restrict neither watch memory nor multiRead. */
+    public Limits(
+            Set<String> requiredSchemes,
+            boolean enforceQuota,
+            int largeRequestBytes,
+            int waitMillisMax,
+            Staleness staleness,
+            int watchesPerConnection,
+            int ephemeralsPerSession,
+            FreeSpaceFloor freeSpace,
+            ConnectionRate connections,
+            RateRules rates) {
+        this(
+                requiredSchemes,
+                enforceQuota,
+                largeRequestBytes,
+                waitMillisMax,
+                staleness,
+                watchesPerConnection,
+                ephemeralsPerSession,
+                freeSpace,
+                connections,
+                rates,
+                SizeLimits.NONE);
+    }
 
     /** Returns a configuration in which all of these limits are disabled. */
     public static Limits none() {

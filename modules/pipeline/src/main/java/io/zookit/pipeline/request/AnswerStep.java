@@ -50,6 +50,8 @@ public final class AnswerStep {
     private final WaitingReads waitingReads;
     private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
     private long nowNanos;
+    /** The result of the current read. It is a field because the callback that writes the response sets it. */
+    private ErrorCode readResult = ErrorCode.OK;
 
     public AnswerStep(
             ServerContext server,
@@ -278,8 +280,9 @@ public final class AnswerStep {
         if (!connection.isClosed()) {
             long zxid = request.replyZxid(state.tree().lastZxid());
             ReadContext context = context(connection);
-            if (isTooLong(connection, request, context)) {
-                replies.reply(connection, request.xid(), zxid, ErrorCode.MARSHALLING_ERROR);
+            readResult = checkSize(connection, request, context);
+            if (readResult != ErrorCode.OK) {
+                replies.reply(connection, request.xid(), zxid, readResult);
             } else {
                 replies.reply(connection, request.xid(), zxid, writer -> {
                     long before = writer.length();
@@ -289,10 +292,11 @@ public final class AnswerStep {
                     if (error == ErrorCode.OK && path != null) {
                         statistics.countRead(path, writer.length() - before);
                     }
+                    readResult = error;
                     return error;
                 });
             }
-            if (request.endsConnection()) {
+            if (request.endsConnectionAfter(readResult)) {
                 connection.letGo();
                 replies.close(connection);
             }
@@ -300,17 +304,23 @@ public final class AnswerStep {
         answered(connection, request, request.code(), false);
     }
 
-    /** Checks the response size of a multiRead, the only response that can be larger than the whole state. */
-    private boolean isTooLong(ClientConnection connection, ReadRequest<?> request, ReadContext context) {
-        if (request.code() != OpCode.MULTI_READ || replies.unread().fits(request.answerBytes(context))) {
-            return false;
+    /** Checks the size of a multiRead, whose response can be larger than the whole state. Returns OK or the error code. */
+    private ErrorCode checkSize(ClientConnection connection, ReadRequest<?> request, ReadContext context) {
+        RequestBody body = request.body();
+        if (request.code() != OpCode.MULTI_READ || body == null) {
+            return ErrorCode.OK;
+        }
+        long bytes = request.readableBytes(context);
+        ErrorCode allowed = limits.mayMultiRead(body.requests().size(), bytes, connection);
+        if (allowed != ErrorCode.OK || replies.unread().fits(bytes)) {
+            return allowed;
         }
         limits.listener()
                 .bit(
                         Limit.ANSWER_BYTES,
                         () -> connection.peer().remoteAddress()
                                 + ": a multiRead was refused, because its answer would be too long");
-        return true;
+        return ErrorCode.MARSHALLING_ERROR;
     }
 
     private void answerWrite(ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Acl;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitBites;
@@ -161,9 +162,9 @@ class AdmitStepTest {
         for (boolean hasOthers : new boolean[] {false, true}) {
             AdmitStep step = new AdmitStep(Limits.none(), freeSpace, hasOthers, bites, rates, replies);
             connection.session(Session.local(1, 1_000), 0);
-            assertFalse(refusal(step, create).endsConnection());
+            assertFalse(refusal(step, create).endsConnectionAfter(ErrorCode.OK));
             connection.session(new SessionTable<ClientConnection>().add(2, 1_000), 0);
-            assertEquals(hasOthers, refusal(step, create).endsConnection());
+            assertEquals(hasOthers, refusal(step, create).endsConnectionAfter(ErrorCode.OK));
         }
     }
 

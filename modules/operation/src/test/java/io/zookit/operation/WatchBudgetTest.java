@@ -1,0 +1,59 @@
+package io.zookit.operation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.watch.WatchTable;
+import io.zookit.watch.WatcherType;
+import org.junit.jupiter.api.Test;
+
+class WatchBudgetTest {
+    private static final long TOTAL = 4 << 20;
+
+    private final WatchBudget budget = new WatchBudget(TOTAL / 2, TOTAL);
+    private final WatchTable<Caller> watches = new WatchTable<>(0);
+    private int nextPath;
+
+    /** Sets watches on new paths until one is refused, and returns the limit that refused it. */
+    private Limit fill(Caller caller) {
+        while (true) {
+            String path = "/" + nextPath++;
+            Limit exceeded = budget.exceededBy(watches, path, WatcherType.DATA, caller);
+            if (exceeded != null) {
+                return exceeded;
+            }
+            watches.addData(path, caller);
+        }
+    }
+
+    @Test
+    void sixtyGreedyConnectionsLeaveRoomForOthers() {
+        assertEquals(Limit.CONNECTION_WATCH_BYTES, fill(new RecordingCaller()));
+        for (int i = 1; i < 60; i++) {
+            assertEquals(Limit.WATCH_BYTES, fill(new RecordingCaller()));
+        }
+        assertNull(budget.exceededBy(watches, "/lock", WatcherType.DATA, new RecordingCaller()));
+    }
+
+    @Test
+    void theTotalHoldsForAnyNumberOfConnections() {
+        for (int i = 0; i < 1_000; i++) {
+            fill(new RecordingCaller());
+        }
+        assertTrue(watches.bytes() <= TOTAL);
+        assertEquals(
+                Limit.WATCH_BYTES,
+                budget.exceededBy(watches, "/a-longer-path", WatcherType.DATA, new RecordingCaller()));
+    }
+
+    @Test
+    void aPathThatManyConnectionsWatchCountsOnce() {
+        String path = "/" + "n".repeat(100_000);
+        for (int i = 0; i < 1_000; i++) {
+            Caller caller = new RecordingCaller();
+            assertNull(budget.exceededBy(watches, path, WatcherType.DATA, caller));
+            watches.addData(path, caller);
+        }
+    }
+}

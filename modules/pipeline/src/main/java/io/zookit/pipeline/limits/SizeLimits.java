@@ -1,0 +1,14 @@
+package io.zookit.pipeline.limits;
+
+/**
+ * The limits on the memory that reads can make the server allocate. A value of 0 disables a limit.
+ *
+ * @param watchBytesPerConnection the memory for the watches of one connection
+ * @param watchBytes the memory for the watches of all connections
+ * @param multiReadOps the number of reads in one multiRead
+ * @param multiReadBytes the size of the data and child names that one multiRead returns
+ */
+public record SizeLimits(long watchBytesPerConnection, long watchBytes, int multiReadOps, long multiReadBytes) {
+    /** No limits. */
+    public static final SizeLimits NONE = new SizeLimits(0, 0, 0, 0);
+}
