@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class MemorySnapshots implements SnapshotStore {
     private record Session(long id, int timeoutMillis) {}
 
-    private record Node(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {}
+    /**
+     * A znode whose path is the first {@code shared} characters of the previous znode's path, followed by
+     * {@code rest}. Full paths would take memory quadratic in the depth of the tree.
+     */
+    private record Node(int shared, String rest, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {}
 
     private record Snapshot(
             List<Session> sessions,
@@ -47,10 +51,13 @@ final class MemorySnapshots implements SnapshotStore {
         for (Session session : snapshot.sessions()) {
             sink.session(session.id(), session.timeoutMillis());
         }
+        StringBuilder path = new StringBuilder();
         for (Node node : snapshot.nodes()) {
+            path.setLength(node.shared());
+            path.append(node.rest());
             byte[] data = node.data();
             sink.node(
-                    node.path(),
+                    path.toString(),
                     data == null ? null : ByteBuffer.wrap(data).asReadOnlyBuffer(),
                     node.acl(),
                     node.stat());
@@ -101,6 +108,7 @@ final class MemorySnapshots implements SnapshotStore {
         private final long zxid;
         private final List<Session> sessions = new ArrayList<>();
         private final List<Node> nodes = new ArrayList<>();
+        private String previousPath = "";
         private boolean ended;
 
         Writer(long zxid) {
@@ -121,7 +129,13 @@ final class MemorySnapshots implements SnapshotStore {
                 bytes = new byte[data.remaining()];
                 data.duplicate().get(bytes);
             }
-            nodes.add(new Node(path, bytes, List.copyOf(acl), stat));
+            int sharedMax = Math.min(path.length(), previousPath.length());
+            int shared = 0;
+            while (shared < sharedMax && path.charAt(shared) == previousPath.charAt(shared)) {
+                shared++;
+            }
+            nodes.add(new Node(shared, path.substring(shared), bytes, List.copyOf(acl), stat));
+            previousPath = path;
         }
 
         @Override
