@@ -205,7 +205,7 @@ final class StoredState {
         sessions.forEach(writer::session);
         SnapshotWalk walk = tree.startWalk((path, content, dataOffset, dataLength, acl, stat) -> {
             ByteBuffer data = dataLength < 0 ? null : ByteBuffer.wrap(content, dataOffset, dataLength);
-            writer.node(path, data, acl, stat);
+            writer.node(path.toString(), data, acl, stat);
             progress.one();
         });
         boolean complete = false;

@@ -45,7 +45,8 @@ final class SummaryCommand extends DataCommand {
     }
 
     private void walk(StoredState state) {
-        var walk = state.tree().startWalk((path, content, dataOffset, dataLength, acl, stat) -> {
+        var walk = state.tree().startWalk((linked, content, dataOffset, dataLength, acl, stat) -> {
+            String path = linked.toString();
             dataBytes += Math.max(0, dataLength);
             keep(byData, path, Math.max(0, dataLength));
             if (!EphemeralOwner.isSession(stat.ephemeralOwner())) {

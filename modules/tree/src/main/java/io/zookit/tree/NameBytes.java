@@ -101,6 +101,17 @@ final class NameBytes {
         return next == end;
     }
 
+    /** Returns the number of characters that {@code length} bytes at {@code offset} encode. */
+    static int characters(byte[] bytes, int offset, int length) {
+        int characters = length;
+        for (int i = offset; i < offset + length; i++) {
+            if ((bytes[i] & 0xc0) == 0x80) {
+                characters--;
+            }
+        }
+        return characters;
+    }
+
     /** Decodes the name in {@code length} bytes at {@code offset}. */
     static String text(byte[] bytes, int offset, int length) {
         return new String(bytes, offset, length, StandardCharsets.UTF_8);

@@ -3,9 +3,11 @@ package io.zookit.tree;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,9 @@ final class Quotas {
     private static final String STATS = "/" + QuotaNumbers.USED;
 
     private final ZnodeStore znodes;
-    private final Map<String, Quota> byPath = new HashMap<>();
+
+    /** The znodes below {@link #PREFIX} that have a limits znode. Each mirrors the path that its quota applies to. */
+    private final Set<Znode> mirrors = Collections.newSetFromMap(new IdentityHashMap<>());
 
     Quotas(ZnodeStore znodes) {
         this.znodes = znodes;
@@ -36,19 +40,25 @@ final class Quotas {
 
     /** Returns whether there are no quotas. Callers check this first, as a fast path. */
     boolean isEmpty() {
-        return byPath.isEmpty();
+        return mirrors.isEmpty();
     }
 
-    /** Returns the quota that covers a path, or {@code null} if there is none. */
+    /** Returns the quota that covers a path, or {@code null} if there is none. Takes time linear in the path. */
     @Nullable
     Quota covering(String path) {
-        for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
-            Quota quota = byPath.get(path.substring(0, end));
-            if (quota != null) {
-                return quota;
+        Znode mirror = path.startsWith("/") ? znodes.findFromRoot(ZnodePath.QUOTA, ZnodePath.QUOTA.length()) : null;
+        int covered = 0;
+        int end = 0;
+        while (mirror != null && end < path.length()) {
+            int start = end + 1;
+            int slash = path.indexOf('/', start);
+            end = slash < 0 ? path.length() : slash;
+            mirror = znodes.child(mirror, path, start, end);
+            if (mirror != null && mirrors.contains(mirror)) {
+                covered = end;
             }
         }
-        return null;
+        return covered == 0 ? null : Quota.of(path.substring(0, covered));
     }
 
     /** Handles a created znode. A limits znode defines a quota, and a stats znode is filled with the current usage. */
@@ -59,7 +69,7 @@ final class Quotas {
         String limited = owner(path, LIMITS);
         String counted = owner(path, STATS);
         if (!limited.isEmpty()) {
-            byPath.put(limited, Quota.of(limited));
+            mirrors.add(mirrorOf(path));
         } else if (!counted.isEmpty()) {
             measure(Quota.of(counted));
         }
@@ -67,9 +77,15 @@ final class Quotas {
 
     /** Handles a deleted znode. Deleting a limits znode removes its quota. */
     void removed(String path) {
-        if (path.startsWith(PREFIX)) {
-            byPath.remove(owner(path, LIMITS));
+        if (path.startsWith(PREFIX) && path.endsWith(LIMITS)) {
+            mirrors.remove(mirrorOf(path));
         }
+    }
+
+    /** Returns the parent of a limits znode. */
+    private Znode mirrorOf(String limitsPath) {
+        return Objects.requireNonNull(
+                znodes.findFromRoot(limitsPath, limitsPath.length() - LIMITS.length()), "parent of a limits znode");
     }
 
     /** Returns whether a path is a stats znode, whose data this class maintains. */
@@ -88,19 +104,16 @@ final class Quotas {
     /** Finds all quotas and recomputes their usage, after the tree has been loaded. */
     void loaded() {
         Znode quotas = znodes.find(ZnodePath.QUOTA, ZnodePath.QUOTA.length());
-        Deque<ZnodeStore.Located> left = new ArrayDeque<>();
-        if (quotas != null) {
-            left.addLast(new ZnodeStore.Located(ZnodePath.QUOTA, quotas));
+        if (quotas == null) {
+            return;
         }
-        while (!left.isEmpty()) {
-            ZnodeStore.Located located = left.removeLast();
-            String limited = owner(located.path(), LIMITS);
+        ZnodeStore.forEachBelow(quotas, ZnodePath.QUOTA, (node, path) -> {
+            String limited = owner(path, LIMITS);
             if (!limited.isEmpty()) {
-                byPath.put(limited, Quota.of(limited));
+                mirrors.add(mirrorOf(path));
                 measure(Quota.of(limited));
             }
-            located.addChildrenTo(left);
-        }
+        });
     }
 
     /** Adds to the usage of the quota that covers a path. The amounts may be negative. */

@@ -1,21 +1,27 @@
 package io.zookit.tree;
 
 import io.zookit.model.Check;
-import io.zookit.model.ZnodePath;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.Objects;
 
 /**
  * Takes a consistent snapshot of the tree in small steps, while transactions continue to be applied between the steps.
  * A znode that is about to be changed or deleted is captured first, preceded by its uncaptured ancestors. Znodes
  * created after the start of the walk are skipped.
  *
- * <p>The walk keeps only a stack that holds, for each level of the tree, the directories (znodes with children) of one
- * page. A mark on each znode records the walk's progress. Not thread-safe; used only by the thread that owns the tree.
+ * <p>The walk keeps a stack that holds, for each level of the tree, the directories (znodes with children) of one page.
+ * A mark on each znode records the walk's progress. Paths are {@link LinkedPath}s, so neither a stack entry nor a
+ * captured znode takes more memory for a longer path. Not thread-safe; used only by the thread that owns the tree.
  */
 public final class SnapshotWalk {
     /** The extra work per created znode: one more znode to skip, and part of one more page. */
     private static final int VISITS_PER_CREATION = 2;
+
+    /** The depth up to which each early capture links the paths of its ancestors anew, which saves a map lookup. */
+    private static final int UNSHARED_DEPTH_MAX = 8;
 
     private final ZnodeStore znodes;
     private final NodeCapture capture;
@@ -29,6 +35,10 @@ public final class SnapshotWalk {
     private final int entered;
 
     private final Deque<Directory> stack = new ArrayDeque<>();
+
+    /** The paths of the deeper ancestors of znodes that were captured early, shared by all captures below them. */
+    private final IdentityHashMap<Znode, LinkedPath> sharedPaths = new IdentityHashMap<>();
+
     private int createdSinceStep;
     private boolean complete;
 
@@ -72,7 +82,7 @@ public final class SnapshotWalk {
         Check.state(znodes.walk() == this, "the snapshot walk was aborted: start another one");
         Znode root = znodes.root();
         if (root != null && root.walkMark() != entered) {
-            visit(root, ZnodePath.ROOT);
+            visit(root, LinkedPath.ROOT);
         }
         long left = (long) nodesMax + createdSinceStep * (long) VISITS_PER_CREATION;
         createdSinceStep = 0;
@@ -109,26 +119,30 @@ public final class SnapshotWalk {
             if (child != null
                     && child.walkMark() != entered
                     && (child.walkMark() != captured || child.children() != null)) {
-                visit(child, directory.prefix + child.name());
+                visit(child, directory.path.child(child));
             }
         }
         return 1 + page.size();
     }
 
-    private void visit(Znode node, String path) {
+    private void visit(Znode node, LinkedPath path) {
         captureOnce(node, path);
         if (node.children() != null) {
             node.walkMark(entered);
-            stack.addLast(new Directory(node, path.length() == 1 ? path : path + '/'));
+            stack.addLast(new Directory(node, path));
         }
     }
 
-    private void captureOnce(Znode node, String path) {
+    private void captureOnce(Znode node, LinkedPath path) {
         if (node.walkMark() != captured && node.walkMark() != entered) {
             node.walkMark(captured);
-            byte[] content =
-                    node.isContentUnchanging() ? node.content() : node.content().clone();
-            capture.node(path, content, node.dataOffset(), node.dataLength(), node.acl(), node.persistedStat());
+            byte[] content = node.content();
+            int offset = node.dataOffset();
+            if (!node.isContentUnchanging()) {
+                content = Arrays.copyOfRange(content, offset, offset + node.dataBytes());
+                offset = 0;
+            }
+            capture.node(path, content, offset, node.dataLength(), node.acl(), node.persistedStat());
         }
     }
 
@@ -136,6 +150,13 @@ public final class SnapshotWalk {
     void created(Znode node) {
         createdSinceStep++;
         node.walkMark(entered);
+    }
+
+    /** Releases a deleted znode, which has already been captured. */
+    void removed(Znode node) {
+        if (!sharedPaths.isEmpty()) {
+            sharedPaths.remove(node);
+        }
     }
 
     /**
@@ -147,27 +168,31 @@ public final class SnapshotWalk {
         if (node.walkMark() == captured || node.walkMark() == entered) {
             return;
         }
-        Znode ancestor = znodes.root();
-        int end = 1;
-        while (ancestor != null && ancestor != node) {
-            captureOnce(ancestor, path.substring(0, end));
-            int start = end == 1 ? 1 : end + 1;
+        Znode ancestor = Objects.requireNonNull(znodes.root(), "root");
+        LinkedPath linked = LinkedPath.ROOT;
+        int end = 0;
+        for (int depth = 1; ancestor != node; depth++) {
+            captureOnce(ancestor, linked);
+            int start = end + 1;
             int slash = path.indexOf('/', start);
             end = slash < 0 || slash > length ? length : slash;
-            ancestor = znodes.child(ancestor, path, start, end);
+            ancestor = Objects.requireNonNull(znodes.child(ancestor, path, start, end), "znode on the changed path");
+            linked = depth <= UNSHARED_DEPTH_MAX || ancestor == node
+                    ? linked.child(ancestor)
+                    : sharedPaths.computeIfAbsent(ancestor, linked::child);
         }
-        captureOnce(node, path.substring(0, length));
+        captureOnce(node, linked);
     }
 
     /** A directory being walked. Its child table may grow or be dropped during the walk, but never shrinks. */
     private static final class Directory {
         private final Znode node;
-        private final String prefix;
+        private final LinkedPath path;
         private long position;
 
-        private Directory(Znode node, String prefix) {
+        private Directory(Znode node, LinkedPath path) {
             this.node = node;
-            this.prefix = prefix;
+            this.path = path;
         }
     }
 }

@@ -49,7 +49,7 @@ public final class TreeReplacement {
         COUNT
     }
 
-    private record Step(Kind kind, String path) {}
+    private record Step(Kind kind, LinkedPath path) {}
 
     /**
      * Starts a pass over the tree.
@@ -58,7 +58,7 @@ public final class TreeReplacement {
      */
     public TreeReplacement(DataTree wanted) {
         this.wanted = wanted;
-        steps.push(new Step(Kind.COMPARE, ZnodePath.ROOT));
+        steps.push(new Step(Kind.COMPARE, LinkedPath.ROOT));
     }
 
     /** Returns the number of transactions proposed so far. */
@@ -115,16 +115,17 @@ public final class TreeReplacement {
     }
 
     private void take(Step step, DataTree now, PendingTree pending) {
-        String path = step.path();
+        LinkedPath linked = step.path();
         switch (step.kind()) {
-            case COMPARE, COMPARE_AGAIN -> compare(path, pending, step.kind() == Kind.COMPARE_AGAIN);
-            case ENTER -> enter(path, now);
-            case REMOVE, REMOVE_EMPTY -> remove(path, now, pending, step.kind() == Kind.REMOVE_EMPTY);
-            case COUNT -> count(path, pending);
+            case COMPARE, COMPARE_AGAIN -> compare(linked, pending, step.kind() == Kind.COMPARE_AGAIN);
+            case ENTER -> enter(linked, now);
+            case REMOVE, REMOVE_EMPTY -> remove(linked, now, pending, step.kind() == Kind.REMOVE_EMPTY);
+            case COUNT -> count(linked.toString(), pending);
         }
     }
 
-    private void compare(String path, PendingTree pending, boolean again) {
+    private void compare(LinkedPath linked, PendingTree pending, boolean again) {
+        String path = linked.toString();
         Znode want = wanted.find(path);
         if (want == null || want.isEphemeral() || path.equals(ZnodePath.CONFIG)) {
             return;
@@ -134,17 +135,17 @@ public final class TreeReplacement {
             create(path, want, pending);
         } else if (is.ephemeralOwner() != want.ephemeralOwner()) {
             if (!again) {
-                steps.push(new Step(Kind.COMPARE_AGAIN, path));
-                steps.push(new Step(Kind.REMOVE, path));
+                steps.push(new Step(Kind.COMPARE_AGAIN, linked));
+                steps.push(new Step(Kind.REMOVE, linked));
             }
             return;
         } else {
             change(path, want, is);
         }
         if (want.childCount() > 0 || (is != null && is.childCount() > 0)) {
-            steps.push(new Step(Kind.ENTER, path));
+            steps.push(new Step(Kind.ENTER, linked));
         } else {
-            steps.push(new Step(Kind.COUNT, path));
+            steps.push(new Step(Kind.COUNT, linked));
         }
     }
 
@@ -200,28 +201,32 @@ public final class TreeReplacement {
     }
 
     /** Schedules the children of a znode. The steps form a stack, so deletions, pushed last, run before creations. */
-    private void enter(String path, DataTree now) {
-        steps.push(new Step(Kind.COUNT, path));
-        Znode want = wanted.find(path);
-        if (want != null) {
-            want.children(name -> steps.push(new Step(Kind.COMPARE, ZnodePath.child(path, name))));
-        }
-        Znode is = now.find(path);
-        if (is != null) {
-            is.children(name -> removeUnlessWanted(ZnodePath.child(path, name), now));
+    private void enter(LinkedPath linked, DataTree now) {
+        String path = linked.toString();
+        steps.push(new Step(Kind.COUNT, linked));
+        forEachChild(wanted.find(path), linked, child -> steps.push(new Step(Kind.COMPARE, child)));
+        forEachChild(now.find(path), linked, child -> removeUnlessWanted(child, now));
+    }
+
+    private static void forEachChild(@Nullable Znode node, LinkedPath path, Consumer<LinkedPath> action) {
+        ChildTable children = node == null ? null : node.children();
+        if (children != null) {
+            children.forEach(child -> action.accept(path.child(child)));
         }
     }
 
-    private void removeUnlessWanted(String path, DataTree now) {
+    private void removeUnlessWanted(LinkedPath linked, DataTree now) {
+        String path = linked.toString();
         Znode want = wanted.find(path);
         Znode is = now.find(path);
         boolean isWanted = want != null && !want.isEphemeral();
         if (!isWanted && is != null && !is.isEphemeral() && !ZnodePath.isReserved(path)) {
-            steps.push(new Step(Kind.REMOVE, path));
+            steps.push(new Step(Kind.REMOVE, linked));
         }
     }
 
-    private void remove(String path, DataTree now, PendingTree pending, boolean emptied) {
+    private void remove(LinkedPath linked, DataTree now, PendingTree pending, boolean emptied) {
+        String path = linked.toString();
         PendingZnode is = pending.find(path);
         if (is == null) {
             return;
@@ -229,11 +234,8 @@ public final class TreeReplacement {
         if (is.childCount() == 0) {
             ready.add(new Txn.Delete(OpCode.DELETE, path));
         } else if (!emptied) {
-            steps.push(new Step(Kind.REMOVE_EMPTY, path));
-            Znode known = now.find(path);
-            if (known != null) {
-                known.children(name -> steps.push(new Step(Kind.REMOVE, ZnodePath.child(path, name))));
-            }
+            steps.push(new Step(Kind.REMOVE_EMPTY, linked));
+            forEachChild(now.find(path), linked, child -> steps.push(new Step(Kind.REMOVE, child)));
         }
         // If a client has just created another child, the next pass handles it.
     }

@@ -126,7 +126,12 @@ public final class Znode implements PendingZnode {
         return content;
     }
 
-    private int nameOffset() {
+    /** Returns the array that holds the name at {@link #nameOffset}. That part of the array is never modified. */
+    byte[] nameArray() {
+        return content;
+    }
+
+    int nameOffset() {
         int offset = 0;
         while (content[offset] < 0) {
             offset++;

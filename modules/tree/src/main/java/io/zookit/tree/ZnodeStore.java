@@ -5,10 +5,10 @@ import io.zookit.model.Check;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.model.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,18 +107,35 @@ final class ZnodeStore {
      * are about to repeat.
      */
     private void clearWalkMarks() {
-        Deque<Located> left = new ArrayDeque<>();
-        addRootTo(left);
+        Deque<Znode> left = new ArrayDeque<>();
+        if (root != null) {
+            left.addLast(root);
+        }
         while (!left.isEmpty()) {
-            Located located = left.removeLast();
-            located.node.walkMark(0);
-            located.addChildrenTo(left);
+            Znode node = left.removeLast();
+            node.walkMark(0);
+            ChildTable children = node.children();
+            if (children != null) {
+                children.forEach(left::addLast);
+            }
         }
     }
 
-    private void addRootTo(Deque<Located> left) {
-        if (root != null) {
-            left.addLast(new Located(ZnodePath.ROOT, root));
+    /**
+     * Passes each descendant of a znode and its path to an action, parents first. Only one full path exists at a time.
+     *
+     * @param path the path of the znode, which must not be the root
+     */
+    static void forEachBelow(Znode node, String path, BiConsumer<Znode, String> action) {
+        if (node.children() == null) {
+            return;
+        }
+        Deque<Located> left = new ArrayDeque<>();
+        new Located(LinkedPath.ROOT, node).addChildrenTo(left);
+        while (!left.isEmpty()) {
+            Located located = left.removeLast();
+            action.accept(located.node, path + located.relativePath);
+            located.addChildrenTo(left);
         }
     }
 
@@ -169,7 +186,9 @@ final class ZnodeStore {
         return found;
     }
 
-    private @Nullable Znode findFromRoot(String path, int length) {
+    /** Finds a znode like {@link #find}, but neither uses nor replaces the cached directory. */
+    @Nullable
+    Znode findFromRoot(String path, int length) {
         if (length == 0 || path.charAt(0) != '/') {
             return null;
         }
@@ -234,19 +253,17 @@ final class ZnodeStore {
 
     /** Removes a znode and its descendants. It can have descendants only during a replay onto a newer tree. */
     void remove(Znode parent, String path, Znode node) {
+        forget(node, path);
+        forEachBelow(node, path, this::forget);
         lastDirectory = null;
-        Deque<Located> left = new ArrayDeque<>();
-        left.addLast(new Located(path, node));
-        while (!left.isEmpty()) {
-            Located located = left.removeLast();
-            forget(located.node, located.path);
-            located.addChildrenTo(left);
-        }
         parent.removeChild(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), walk == null);
     }
 
     private void forget(Znode node, String path) {
         beforeChange(node, path, path.length());
+        if (walk != null) {
+            walk.removed(node);
+        }
         owners.remove(path, node.ephemeralOwner());
         acls.release(node.sharedAcl);
         nodeCount--;
@@ -336,12 +353,11 @@ final class ZnodeStore {
     }
 
     /** A znode with its path, as an entry in the work list of a traversal. */
-    record Located(String path, Znode node) {
+    private record Located(LinkedPath relativePath, Znode node) {
         void addChildrenTo(Deque<Located> left) {
             ChildTable children = node.children();
-            String prefix = path.length() == 1 ? path : path + '/';
             if (children != null) {
-                children.forEach(child -> left.addLast(new Located(prefix + child.name(), child)));
+                children.forEach(child -> left.addLast(new Located(relativePath.child(child), child)));
             }
         }
     }

@@ -109,7 +109,7 @@ class DataTreeTest extends DataTreeFixture {
         apply(2, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {1, 2}, 1));
         Map<String, ByteBuffer> captured = new HashMap<>();
         tree.startWalk((path, content, offset, length, acl, stat) ->
-                captured.put(path, ByteBuffer.wrap(content, offset, Math.max(0, length))));
+                captured.put(path.toString(), ByteBuffer.wrap(content, offset, Math.max(0, length))));
         apply(3, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {3, 4}, 2));
         assertEquals(ByteBuffer.wrap(new byte[] {1, 2}), captured.get("/a"));
     }

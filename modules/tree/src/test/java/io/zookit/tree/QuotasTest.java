@@ -190,7 +190,7 @@ class QuotasTest extends DataTreeFixture {
         quotaOnA();
         StringBuilder captured = new StringBuilder();
         SnapshotWalk walk = tree.startWalk((path, content, offset, length, acl, stat) -> {
-            if (path.endsWith("zookeeper_stats")) {
+            if (path.toString().endsWith("zookeeper_stats")) {
                 captured.append(new String(content, offset, length, StandardCharsets.UTF_8));
             }
         });

@@ -29,7 +29,9 @@ class SnapshotWalkTest {
 
         @Override
         public void node(
-                String path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {
+                LinkedPath linked, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {
+            String path = linked.toString();
+            assertEquals(path.length(), linked.length());
             byte[] data = dataLength < 0 ? null : Arrays.copyOfRange(content, dataOffset, dataOffset + dataLength);
             assertNull(model.nodes.put(path, new TreeModel.Node(stat, data, acl)), path + " came twice");
             assertTrue(

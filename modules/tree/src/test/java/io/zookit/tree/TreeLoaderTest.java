@@ -38,7 +38,7 @@ class TreeLoaderTest {
         DataTree copy = new DataTree(new TreeOptions(true, true, seed));
         TreeLoader loader = copy.startLoad();
         SnapshotWalk walk = tree.startWalk((path, content, offset, length, acl, stat) ->
-                loader.load(path, length < 0 ? null : ByteBuffer.wrap(content, offset, length), acl, stat));
+                loader.load(path.toString(), length < 0 ? null : ByteBuffer.wrap(content, offset, length), acl, stat));
         while (!walk.step(7)) {
             assertEquals(0, copy.lastZxid());
         }

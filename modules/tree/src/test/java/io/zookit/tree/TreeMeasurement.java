@@ -136,7 +136,8 @@ final class TreeMeasurement {
 
     private void walk(int count) {
         long[] bytes = new long[1];
-        SnapshotWalk walk = tree.startWalk((path, content, offset, length, acl, stat) -> bytes[0] += path.length());
+        SnapshotWalk walk = tree.startWalk((path, content, offset, length, acl, stat) ->
+                bytes[0] += path.toString().length());
         while (!walk.step(1000)) {
             check(bytes[0] > 0);
         }

@@ -179,7 +179,7 @@ final class SnapshotWriting implements Workers.Job {
         boolean everythingAdded = complete;
         SnapshotChunk next = chunks.poll();
         if (next != null) {
-            next.writeTo(current);
+            next.writeTo(current, () -> aborted);
             announce.run();
         } else if (everythingAdded) {
             current.end(digest);

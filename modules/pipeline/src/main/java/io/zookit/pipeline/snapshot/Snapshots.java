@@ -10,6 +10,7 @@ import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
+import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
 import java.util.ArrayDeque;
@@ -333,7 +334,7 @@ public final class Snapshots implements AutoCloseable {
     private final class Capture implements NodeCapture {
         @Override
         public void node(
-                String path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {
+                LinkedPath path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {
             chunk.node(path, content, dataOffset, dataLength, acl, stat);
             bytesToCapture -= path.length() + Math.max(0, dataLength) + BYTES_PER_NODE;
             if (chunk.isFull()) {

@@ -141,7 +141,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         try (SnapshotWriter writer = storage.snapshots().write(applied)) {
             sessions.forEach(writer::session);
             SnapshotWalk walk = tree.startWalk((path, content, offset, length, acl, stat) -> writer.node(
-                    path,
+                    path.toString(),
                     length < 0 ? null : ByteBuffer.wrap(content, offset, length).slice(),
                     acl,
                     stat));
