@@ -51,6 +51,10 @@ public final class LearnerStep {
     private final Statistics statistics;
     private final LeftWrites left;
     private final ArrayDeque<InFlight> syncs = new ArrayDeque<>();
+
+    /** By session, the zxid of the newest move that is logged and not yet applied. */
+    private final Map<Long, Long> loggedMoves = new HashMap<>();
+
     /** The connections that are waiting for their session's creation to be applied, by session id. */
     private final Map<Long, ClientConnection> opening = new HashMap<>();
     /** The connections that are waiting for the leader to revalidate their session, by session id. */
@@ -101,6 +105,9 @@ public final class LearnerStep {
      */
     public void logged(long zxid, byte[] record) {
         LoggedTxn logged = TxnCodec.read(new JuteReader(ByteBuffer.wrap(record)));
+        if (logged.txn() instanceof Txn.Rejected rejected && MoveRecords.isMove(logged.header(), rejected)) {
+            loggedMoves.put(logged.header().sessionId(), zxid);
+        }
         InFlight write = inFlight(logged);
         write.recorded(logged.digest());
         statistics.proposed(clock.wallMillis() - logged.header().timeMillis());
@@ -110,6 +117,9 @@ public final class LearnerStep {
     /** Returns the local write that produced this transaction, or a new entry if no local client waits for it. */
     private InFlight inFlight(LoggedTxn logged) {
         TxnHeader header = logged.header();
+        if (isMoving(header.sessionId())) {
+            return InFlight.write(null, null, header, logged.txn());
+        }
         // A createSession transaction, even that of an upgraded local session, matches no client request.
         boolean begins = logged.txn() instanceof Txn.CreateSession;
         // Match the writes of closed connections first, because clients may restart their xids on each connection.
@@ -128,6 +138,21 @@ public final class LearnerStep {
         propose.away(-1);
         oldest.arrived(header, logged.txn());
         return oldest;
+    }
+
+    /**
+     * Returns whether the log holds a move of a session that has not been applied. A transaction after that move cannot be the write of a local
+     * connection, even if the xids are equal: earlier connections have lost the session, and the next one is not attached yet.
+     */
+    private boolean isMoving(long sessionId) {
+        return !loggedMoves.isEmpty()
+                && loggedMoves.getOrDefault(sessionId, 0L) > state.tree().lastZxid();
+    }
+
+    /** Forgets the forwarded writes of a session's earlier connections, which never execute after its move. Call after disconnecting them. */
+    public void moveApplied(TxnHeader move) {
+        loggedMoves.remove(move.sessionId(), move.zxid());
+        left.forget(move.sessionId());
     }
 
     /** Returns whether a transaction belongs to a request of the same session, by comparing their xids. */
@@ -254,6 +279,8 @@ public final class LearnerStep {
 
     /** Stops tracking the writes of closed connections, which may never return, and releases their resources. */
     public void forgetLeft() {
+        // A move that was truncated from the log is never applied.
+        loggedMoves.values().removeIf(zxid -> zxid <= state.tree().lastZxid());
         left.end();
     }
 

@@ -67,6 +67,14 @@ final class LeftWrites {
         bySession.clear();
     }
 
+    /** Releases the writes of one session, which will not execute. */
+    void forget(long sessionId) {
+        ArrayDeque<InFlight> left = bySession.remove(sessionId);
+        if (left != null) {
+            forget(left);
+        }
+    }
+
     private void forget(ArrayDeque<InFlight> left) {
         for (InFlight write : left) {
             ClientConnection connection = write.connection();

@@ -86,6 +86,7 @@ public final class SessionMoves {
         boolean moved = MoveRecords.isMove(header, txn);
         if (moved) {
             sessions.disconnectEarlier(sessionId);
+            learner.moveApplied(header);
         }
         Pending request = pending.get(sessionId);
         if (request == null || request.token() != header.cxid()) {

@@ -10,6 +10,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.pipeline.SessionWorld;
 import io.zookit.pipeline.SessionWorld.Client;
+import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.spi.consensus.Role;
 import java.util.List;
@@ -57,6 +58,22 @@ class SessionMovesTest {
 
         assertTrue(client.transport.isClosed());
         assertFalse(world.sessions.owns(client.connection));
+    }
+
+    /** Clients such as kazoo number their requests from 1 on each connection. */
+    @Test
+    void aWriteAtTheNewMemberIsNotTakenForAPendingOneWithTheSameXid() {
+        Client client = attachedAtFollower();
+        world.write(client, OpCode.CREATE, SessionWorld.create("/a", false));
+        InFlight pending = client.connection.waiting().element();
+
+        world.logFromLeader(SESSION, MoveRecords.token(2, 0), MOVED);
+        world.logFromLeader(SESSION, 1, new Txn.Rejected(ErrorCode.NO_NODE.code()));
+        world.commit();
+        world.commitFromLeader(SESSION, 1, new Txn.Rejected(ErrorCode.NO_NODE.code()));
+
+        assertTrue(pending.isAway());
+        assertEquals(0, client.connection.waitingCount());
     }
 
     @Test
