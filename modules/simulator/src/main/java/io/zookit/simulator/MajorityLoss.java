@@ -45,6 +45,7 @@ final class MajorityLoss {
     boolean happens() {
         return world.options.voters() >= 3
                 && !world.options.faults().contains(Fault.RECONFIG)
+                && world.checkers.reference().persistentZnodes().size() > 1
                 && chance.percent(PERCENT);
     }
 
@@ -57,8 +58,7 @@ final class MajorityLoss {
                 server.wipe();
             }
         }
-        opensSessions = chance.percent(SESSIONS_PERCENT)
-                && world.checkers.reference().persistentZnodes().size() > 1;
+        opensSessions = chance.percent(SESSIONS_PERCENT);
         if (opensSessions) {
             world.checkers.suspend();
             long endMicros = world.agenda.nowMicros() + LATER_MICROS_MAX;

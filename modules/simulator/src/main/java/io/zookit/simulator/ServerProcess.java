@@ -50,6 +50,7 @@ final class ServerProcess implements StorageListener {
     private @Nullable ZabNode node;
     private long promisedZxid;
     private long settledZxid;
+    private int cuts;
     private long promiseCeiling = Long.MAX_VALUE;
     private boolean inside;
     private boolean memberWaits;
@@ -211,12 +212,16 @@ final class ServerProcess implements StorageListener {
     @Override
     public void cutAfter(long zxid) {
         world.trace(server.id(), "cuts the log", zxid, 0);
+        int cut = ++cuts;
         world.checkers.tell(checker -> checker.givesUpAfter(server, zxid));
         report(() -> {
             promiseCeiling = Long.MAX_VALUE;
             promisedZxid = zxid;
             replica.cut(zxid);
-            world.checkers.tell(checker -> checker.truncated(server, zxid));
+            // Discarding a history cuts twice in one piece of work, and only the last result remains.
+            if (cut == cuts) {
+                world.checkers.tell(checker -> checker.truncated(server, zxid));
+            }
         });
     }
 

@@ -75,9 +75,10 @@ final class CommitFloor {
      * ensemble's remaining data could not show the others that they have lost theirs.
      */
     private long dueMillis() {
-        return savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN
-                ? core.nowMillis()
-                : saveMillis;
+        boolean firstOrigin = savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN;
+        // Only a write that is known to be committed outranks a history of sessions (EmptyHistoryRule).
+        boolean firstWrite = savedZxid < core.log.firstWriteZxid() && core.log.firstWriteZxid() <= zxid;
+        return firstOrigin || firstWrite ? core.nowMillis() : saveMillis;
     }
 
     private boolean isSaved() {

@@ -35,8 +35,8 @@ final class Election {
     /** The history origins that voters with committed data have reported, including unknown origins. */
     private final Map<Long, Long> origins = new TreeMap<>();
 
-    /** The voters in {@code origins} whose history contains no client write. */
-    private final SortedSet<Long> withoutWrites = new TreeSet<>();
+    /** The first client write that each voter in {@code origins} has reported. */
+    private final Map<Long, FirstWrite> firstWrites = new TreeMap<>();
 
     private long round;
     private Vote vote = new Vote(Membership.NO_SERVER, 0, 0);
@@ -104,14 +104,12 @@ final class Election {
 
     /** Records whether a voter's notification reports committed data and, if so, the origin of that data. */
     void heardOrigin(long serverId, byte @Nullable [] told) {
-        withoutWrites.remove(serverId);
+        firstWrites.remove(serverId);
         if (!HistoryOrigin.isTold(told)) {
             origins.remove(serverId);
         } else if (core.isVoter(serverId)) {
             origins.put(serverId, HistoryOrigin.in(told));
-            if (!FirstWrite.in(told).exists()) {
-                withoutWrites.add(serverId);
-            }
+            firstWrites.put(serverId, FirstWrite.in(told));
         }
     }
 
@@ -122,7 +120,14 @@ final class Election {
 
     /** Returns whether a voter has reported a history without client writes, which it is likely to discard. */
     boolean hasNoWrites(long serverId) {
-        return withoutWrites.contains(serverId);
+        FirstWrite reported = firstWrites.get(serverId);
+        return reported != null && !reported.exists();
+    }
+
+    /** Returns the first write that a voter has reported, or {@code null} if it has reported no committed history. */
+    @Nullable
+    FirstWrite firstWriteOf(long serverId) {
+        return firstWrites.get(serverId);
     }
 
     long originOf(long serverId) {

@@ -33,22 +33,39 @@ final class EmptyHistoryRule {
                 && (proposed == null || Zxid.counter(proposed.version()) == 0);
     }
 
-    /** Returns whether a vote shows a different history that takes precedence over this server's. */
+    /** Returns whether a vote shows a history that takes precedence over this server's. */
     boolean yieldsTo(long serverId, ElectionNotification vote) {
-        if (!mayDiscard() || !core.election.hasCommitted(serverId)) {
+        FirstWrite theirs = core.election.firstWriteOf(serverId);
+        if (!mayDiscard() || theirs == null) {
             return false;
         }
-        FirstWrite theirs = FirstWrite.in(vote.config());
+
         if (core.election.isStranger(serverId)) {
             // Of two histories without writes, the one with a running ensemble stays.
             return theirs.exists() || (vote.state() == PeerState.LEADING && core.role() instanceof Looking);
         }
-        if (core.floor.origin() != HistoryOrigin.UNKNOWN && core.floor.origin() == core.election.originOf(serverId)) {
-            return false;
-        }
-        // An origin is unknown. If the histories were the same, this one would contain every write that was committed
-        // before its end.
-        // The current epoch proves nothing: a candidate enters an epoch that may never be established.
-        return theirs.committed() && theirs.zxid() <= core.log.lastZxid();
+        return hasDataOfUnprovenOrigin(serverId);
+    }
+
+    /**
+     * Returns whether this server must discard its history before a leader synchronizes it.
+     *
+     * @param keptZxid the leader keeps this server's history up to here, or replaces it with a snapshot of this zxid
+     */
+    boolean yieldsToLeader(long leader, long keptZxid) {
+        return mayDiscard() && (keptZxid < core.floor.zxid() || hasDataOfUnprovenOrigin(leader));
+    }
+
+    /**
+     * Returns whether a server has a committed write, and equal origins do not prove that its history continues this one. Zxids prove nothing, since
+     * separate histories use the same ones. If the history does continue this one, discarding loses nothing either: the quorum that holds the write
+     * holds every transaction before it.
+     */
+    private boolean hasDataOfUnprovenOrigin(long serverId) {
+        FirstWrite theirs = core.election.firstWriteOf(serverId);
+        long origin = core.log.origin();
+        return theirs != null
+                && theirs.committed()
+                && (origin == HistoryOrigin.UNKNOWN || origin != core.election.originOf(serverId));
     }
 }

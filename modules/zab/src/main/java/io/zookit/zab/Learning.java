@@ -237,11 +237,11 @@ abstract class Learning extends ActiveRole {
         if (message instanceof QuorumMessage.LeaderInfo info) {
             leaderInfo(info);
         } else if (message instanceof QuorumMessage.Diff) {
-            begin("DIFF", history::diff);
+            begin("DIFF", core.log.lastZxid(), history::diff);
         } else if (message instanceof QuorumMessage.Trunc trunc) {
-            replace("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
+            begin("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
         } else if (message instanceof QuorumMessage.Snap snap) {
-            replace("SNAP", snap.zxid(), () -> history.snap(link.link(), snap.zxid()));
+            begin("SNAP", snap.zxid(), () -> history.snap(link.link(), snap.zxid()));
         } else if (message instanceof QuorumMessage.NewLeader newLeader) {
             newLeader(newLeader);
         } else if (message instanceof QuorumMessage.SessionFencing announced) {
@@ -295,18 +295,12 @@ abstract class Learning extends ActiveRole {
 
     // ---- synchronization
 
-    /** Starts a synchronization that replaces everything after a zxid. Committed transactions are given up only if none of them is a write. */
-    private void replace(String message, long zxid, Supplier<@Nullable String> beginning) {
-        if (step == Step.HISTORY && !history.hasBegun() && zxid < core.floor.zxid() && core.emptyHistory.mayDiscard()) {
-            core.discardHistory(leader);
-        } else {
-            begin(message, beginning);
-        }
-    }
-
-    private void begin(String message, Supplier<@Nullable String> beginning) {
+    /** Starts a synchronization that continues from a zxid, unless this server has to discard its history first. */
+    private void begin(String message, long fromZxid, Supplier<@Nullable String> beginning) {
         if (step != Step.HISTORY || history.hasBegun()) {
             refuse(message + " came when no history was to begin");
+        } else if (core.emptyHistory.yieldsToLeader(leader, fromZxid)) {
+            core.discardHistory(leader);
         } else {
             accept(beginning.get());
         }

@@ -424,7 +424,7 @@ final class Looking extends ActiveRole {
      */
     private boolean awaitsOriginOf(long candidate) {
         return candidate != core.serverId()
-                && core.floor.origin() != HistoryOrigin.UNKNOWN
+                && (core.floor.origin() != HistoryOrigin.UNKNOWN || core.emptyHistory.mayDiscard())
                 && !ofRound.containsKey(candidate);
     }
 

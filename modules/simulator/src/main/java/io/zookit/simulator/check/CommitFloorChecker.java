@@ -3,6 +3,8 @@ package io.zookit.simulator.check;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.LoggedTxn;
+import io.zookit.zab.FirstWrite;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,9 +16,14 @@ final class CommitFloorChecker implements Checker {
     /** The newest transaction that each server has applied, or had in a snapshot. */
     private final Map<Long, Long> applied = new HashMap<>();
 
+    private long firstWriteZxid;
+
     @Override
     public void applied(ServerView server, StoredTxn txn, LoggedTxn logged, long digest, boolean isNew) {
         applied.merge(server.id(), txn.zxid(), Math::max);
+        if (isNew && firstWriteZxid == 0 && FirstWrite.isWrite(ByteBuffer.wrap(txn.record()))) {
+            firstWriteZxid = txn.zxid();
+        }
     }
 
     @Override
@@ -32,7 +39,10 @@ final class CommitFloorChecker implements Checker {
     @Override
     public void givesUpAfter(ServerView server, long zxid) {
         long floor = applied.getOrDefault(server.id(), 0L);
-        if (zxid < floor) {
+        if (floor < firstWriteZxid) {
+            // The server has applied only sessions, and a quorum holds them together with the first write.
+            applied.put(server.id(), Math.min(floor, zxid));
+        } else if (zxid < floor) {
             throw server.breaks(
                     "I24",
                     "gives up what it has after " + Zxid.text(zxid) + ", and " + Zxid.text(floor) + " is committed");
