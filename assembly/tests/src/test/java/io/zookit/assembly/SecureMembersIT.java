@@ -182,8 +182,7 @@ class SecureMembersIT {
             String found = "is not signed by a CA in ssl.quorum.trustStore.location";
             Waiting.until(
                     () -> ensemble.text().contains(found)
-                            || ensemble.text()
-                                    .contains("presented no certificate from a CA in ssl.quorum.trustStore"),
+                            || ensemble.text().contains("presented no certificate from a CA in ssl.quorum.trustStore"),
                     () -> "a member says why\n" + ensemble.text());
         }
     }

@@ -53,10 +53,7 @@ final class ActiveMembers {
 
     /** Activates a new membership. */
     void change(Membership next) {
-        LOG.info(
-                "Ensemble membership is {}, version {}",
-                next.members().keySet(),
-                Long.toHexString(next.version()));
+        LOG.info("Ensemble membership is {}, version {}", next.members().keySet(), Long.toHexString(next.version()));
         Membership before = known;
         known = next;
         listener.changed(before, next);

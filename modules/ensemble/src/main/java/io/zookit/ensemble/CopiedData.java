@@ -47,7 +47,7 @@ final class CopiedData {
         return "this server's data was copied from another host: the members stored with it are " + hosts(stored)
                 + ", and the configuration names " + hosts(configured)
                 + ". Nothing was changed. To create a new ensemble with the copies, run zkTool.sh members"
-                        + " --replace zoo.cfg on each of its hosts, then start the servers";
+                + " --replace zoo.cfg on each of its hosts, then start the servers";
     }
 
     private boolean isCopied(boolean listensEverywhere) {

@@ -59,8 +59,8 @@ final class LogSending implements Outgoing {
             // The record was purged during the transfer. Report the log's new start before the learner reconnects.
             long after = history.afterZxid();
             bridge.report(node -> node.purged(after));
-            throw new IOException("the log does not contain the transactions after "
-                    + Zxid.text(previous) + " any more");
+            throw new IOException(
+                    "the log does not contain the transactions after " + Zxid.text(previous) + " any more");
         }
         out.write(next);
         out.write(new QuorumMessage.Commit(next.zxid()));

@@ -51,14 +51,13 @@ final class MemberChanges {
     private MembershipAnswer checked(MembershipRequest request, long zxid) {
         if (!enabled) {
             return new MembershipAnswer.Refused(
-                    ErrorCode.RECONFIG_DISABLED,
-                    "reconfiguration is disabled; set reconfigEnabled=true to enable it");
+                    ErrorCode.RECONFIG_DISABLED, "reconfiguration is disabled; set reconfigEnabled=true to enable it");
         }
         Standing now = standing.now();
         if (proposed > now.membership().version() && Zxid.epoch(proposed) == Zxid.epoch(zxid)) {
             return new MembershipAnswer.Refused(
-                    ErrorCode.RECONFIG_IN_PROGRESS, "the reconfiguration at zxid "
-                            + Zxid.text(proposed) + " is in progress");
+                    ErrorCode.RECONFIG_IN_PROGRESS,
+                    "the reconfiguration at zxid " + Zxid.text(proposed) + " is in progress");
         }
         MembershipChange change =
                 new MembershipChange(request.joining(), request.leaving(), request.members(), request.fromVersion());

@@ -70,7 +70,7 @@ final class SnapshotReceipt implements Incoming {
                 throw new StorageException(
                         storage.location() + ": there is a snapshot newer than the leader's, " + Zxid.text(zxid)
                                 + "; clear this server's data directories and restart the server to"
-                                        + " resynchronize from the leader",
+                                + " resynchronize from the leader",
                         null);
             }
             SnapshotWriter begun = storage.snapshots().write(zxid);

@@ -54,7 +54,8 @@ final class SnapshotSending implements Outgoing {
             // The snapshot is corrupt or on an unreadable part of the disk, so a retry would fail too.
             LOG.error(
                     "Cannot send the snapshot at zxid {}; creating a new snapshot: {}",
-                            Zxid.text(zxid), e.getMessage());
+                    Zxid.text(zxid),
+                    e.getMessage());
             bridge.report(node -> damaged.accept(zxid));
             throw new IOException("the snapshot cannot be read", e);
         }

@@ -121,7 +121,7 @@ public final class StoredHistory {
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
             throw new CorruptStorageException(storage.location() + ": the value " + COMMITTED
                     + " does not contain two hexadecimal numbers. Clear this server's data directories and"
-                            + " restart the server to resynchronize from the leader");
+                    + " restart the server to resynchronize from the leader");
         }
     }
 
@@ -148,7 +148,7 @@ public final class StoredHistory {
         if (!text.matches("[0-9]{1,10}")) {
             throw new CorruptStorageException(storage.location() + ": the value " + name
                     + " is not a number. Clear this server's data directories and restart the server to"
-                            + " resynchronize from the leader");
+                    + " resynchronize from the leader");
         }
         return Long.parseLong(text);
     }
@@ -217,7 +217,7 @@ public final class StoredHistory {
             throw new StorageException(
                     storage.location() + ": cannot truncate the log after " + Zxid.text(zxid)
                             + ", because the log has no earlier transactions; clear this server's data"
-                                    + " directories and restart the server to resynchronize from the leader",
+                            + " directories and restart the server to resynchronize from the leader",
                     null);
         }
         storage.log().truncateAfter(nothingStays ? 0 : zxid);

@@ -50,7 +50,7 @@ public final class StoredMembership {
                     storage.location() + ": the value " + Membership.STORED_AS + " is not a valid membership: "
                             + e.getMessage()
                             + ". Clear this server's data directories and restart the server to resynchronize"
-                                    + " from the leader");
+                            + " from the leader");
         }
         return stored.version() <= configured.version() ? configured : stored;
     }

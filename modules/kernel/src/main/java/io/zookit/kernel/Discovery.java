@@ -291,12 +291,10 @@ final class Discovery {
     private void warnOfDescriptor(PluginDirectory directory) {
         for (var module : directory.providerModules()) {
             if (PluginLayer.compiledSpi(module.descriptor()).isEmpty()) {
-                problems.add(
-                        Problem.warning(
-                                directory.place() + ": module "
-                                        + module.descriptor().name()
-                                        + " does not declare the SPI version it was compiled for. An"
-                                                + " incompatibility is detected only at run time."));
+                problems.add(Problem.warning(directory.place() + ": module "
+                        + module.descriptor().name()
+                        + " does not declare the SPI version it was compiled for. An"
+                        + " incompatibility is detected only at run time."));
             }
             try {
                 for (String difference : ServiceFiles.differences(module)) {

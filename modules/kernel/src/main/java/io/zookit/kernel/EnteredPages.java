@@ -32,8 +32,10 @@ record EnteredPages(String path, PluginPages pages, ContextLoader context) imple
             if (PATH.matcher(path).matches()) {
                 return Optional.of(new EnteredPages(path, pages.get(), context));
             }
-            LOG.warn("Ignoring the pages of plugin {}: the path {} is not a slash followed by one name",
-                    plugin.name(), path);
+            LOG.warn(
+                    "Ignoring the pages of plugin {}: the path {} is not a slash followed by one name",
+                    plugin.name(),
+                    path);
         } catch (Throwable failure) {
             LOG.warn("Ignoring the pages of plugin {}: the plugin threw an exception", plugin.name(), failure);
         }

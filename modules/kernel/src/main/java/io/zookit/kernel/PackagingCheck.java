@@ -81,7 +81,7 @@ public final class PackagingCheck {
             if (PluginLayer.compiledSpi(descriptor).isEmpty()) {
                 problems.add(shown
                         + "does not declare the SPI version it was compiled for. Compile the module against"
-                                + " the published jar of "
+                        + " the published jar of "
                         + SpiVersion.MODULE + " and require that module.");
             }
             try {

@@ -37,11 +37,10 @@ final class PatientCalls {
             Thread.currentThread().interrupt();
         }
         if (thread.isAlive()) {
-            log.accept(
-                    "Plugin " + plugin.name() + " in " + plugin.place() + " has not completed its "
-                            + step + " after "
-                            + patienceMillis + " ms; the server continues without waiting. The call is at "
-                            + PluginBlame.place(thread.getStackTrace()));
+            log.accept("Plugin " + plugin.name() + " in " + plugin.place() + " has not completed its "
+                    + step + " after "
+                    + patienceMillis + " ms; the server continues without waiting. The call is at "
+                    + PluginBlame.place(thread.getStackTrace()));
         }
         return thread;
     }

@@ -50,10 +50,9 @@ final class PluginDirectory {
                 if (Files.isDirectory(entry) && !name.startsWith(".")) {
                     directories.add(read(entry, name(root) + "/" + name));
                 } else if (name.endsWith(".jar")) {
-                    problems.add(Problem.error(
-                            name(root) + "/" + name +
-                                    ": each plugin needs its own directory. Move the plugin's jars to "
-                                    + name(root) + "/<kind>-<id>/."));
+                    problems.add(Problem.error(name(root) + "/" + name
+                            + ": each plugin needs its own directory. Move the plugin's jars to "
+                            + name(root) + "/<kind>-<id>/."));
                 }
             }
         } catch (IOException unreadable) {
@@ -76,8 +75,8 @@ final class PluginDirectory {
                 } else if (Files.isDirectory(entry) && holdsJar(entry)) {
                     directory.faults.add(place + ": jars in " + place + "/" + name(entry)
                             + " are never used. The plugin was probably copied into the directory instead of"
-                                    + " replacing it. Remove "
-                                    + place + " and install the plugin again: zkTool.sh plugin install.");
+                            + " replacing it. Remove "
+                            + place + " and install the plugin again: zkTool.sh plugin install.");
                 }
             }
         } catch (IOException unreadable) {
@@ -167,12 +166,11 @@ final class PluginDirectory {
     private void checkProviders() {
         List<ModuleReference> providers = providerModules;
         if (providers.size() > 1) {
-            faults.add(
-                    place + ": two plugins, " + providers.get(0).descriptor().name() + " in "
-                            + fileName(providers.get(0)) + " and "
-                            + providers.get(1).descriptor().name() + " in " + fileName(providers.get(1))
-                            + ". Each plugin needs its own directory. Remove the unwanted jar, or rebuild the"
-                                    + " plugin after mvn clean.");
+            faults.add(place + ": two plugins, " + providers.get(0).descriptor().name() + " in "
+                    + fileName(providers.get(0)) + " and "
+                    + providers.get(1).descriptor().name() + " in " + fileName(providers.get(1))
+                    + ". Each plugin needs its own directory. Remove the unwanted jar, or rebuild the"
+                    + " plugin after mvn clean.");
         }
     }
 

@@ -39,25 +39,23 @@ final class SchemeNames {
         try {
             name = Objects.requireNonNull(scheme.scheme(), "scheme()");
         } catch (RuntimeException | Error broken) {
-            problems.add(Problem.error(
-                    candidate.place() + ": the plugin " + candidate.name() + " failed to return its scheme name: "
-                            + broken));
+            problems.add(Problem.error(candidate.place() + ": the plugin " + candidate.name()
+                    + " failed to return its scheme name: " + broken));
             return;
         }
         if (name.isBlank() || OF_THE_SERVER.contains(name)) {
             problems.add(Problem.error(candidate.place() + ": the plugin " + candidate.name() + " calls its scheme \""
                     + name + "\", which is reserved for the server. Install a build of the plugin that uses another"
-                            + " name."));
+                    + " name."));
             return;
         }
         Candidate other = owners.putIfAbsent(name, candidate);
         if (other != null) {
             problems.add(
-                    Problem.error(
-                            "the plugins " + other.name() + " (" + other.place() + ") and " + candidate.name()
-                                    + " (" + candidate.place() + ") both call their scheme \"" + name
-                                    + "\", so an ACL entry could match the clients of either. Remove one of"
-                                            + " the plugins from plugin.auth."));
+                    Problem.error("the plugins " + other.name() + " (" + other.place() + ") and " + candidate.name()
+                            + " (" + candidate.place() + ") both call their scheme \"" + name
+                            + "\", so an ACL entry could match the clients of either. Remove one of"
+                            + " the plugins from plugin.auth."));
         }
     }
 }

@@ -73,11 +73,9 @@ final class Services {
             ProviderKinds.ofProvider(provider)
                     .ifPresentOrElse(
                             kind -> services.add(kind, provider, "given by the application"),
-                            () -> problems.add(
-                                    Problem.error(
-                                            provider.getClass().getName()
-                                                    + " implements none of the provider interfaces. Implement"
-                                                            + " the interface for the plugin's kind.")));
+                            () -> problems.add(Problem.error(provider.getClass().getName()
+                                    + " implements none of the provider interfaces. Implement"
+                                    + " the interface for the plugin's kind.")));
         }
         return services.candidates;
     }
@@ -109,8 +107,8 @@ final class Services {
                         ? said.substring(0, Math.max(0, said.indexOf(' '))).replace('/', '.')
                         : current;
                 String reason = CompiledFor.newerJava(said)
-                        .orElse("cannot be created: "
-                                + root + ". A jar is missing or is incompatible with the others.");
+                        .orElse("cannot be created: " + root
+                                + ". A jar is missing or is incompatible with the others.");
                 problems.add(Problem.error(where + type + " " + reason));
             }
         }

@@ -43,10 +43,9 @@ class AuthPluginsTest {
     @Test
     void twoPluginsMayNotCallTheirSchemesTheSame() {
         assertEquals(
-                List.of(
-                        "the plugins auth/signed (given by the application) and auth/plain (given by the"
-                                + " application) both call their scheme \"token\", so an ACL entry could match the"
-                                + " clients of either. Remove one of the plugins from plugin.auth."),
+                List.of("the plugins auth/signed (given by the application) and auth/plain (given by the"
+                        + " application) both call their scheme \"token\", so an ACL entry could match the"
+                        + " clients of either. Remove one of the plugins from plugin.auth."),
                 failures("signed,plain", new Provider("signed", "token"), new Provider("plain", "token")));
         assertEquals(
                 1,

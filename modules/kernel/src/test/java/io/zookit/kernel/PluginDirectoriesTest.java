@@ -104,10 +104,9 @@ class PluginDirectoriesTest {
     void aCopyThatWentIntoTheDirectoryIsNotIgnored() throws IOException {
         PluginJar.storage("a.mapdb", "mapdb").version("2.0").write(jar("storage-mapdb/plugin/a.jar"));
         assertEquals(
-                List.of(
-                        "plugins/storage-mapdb: jars in plugins/storage-mapdb/plugin are never used. The"
-                                + " plugin was probably copied into the directory instead of replacing it. Remove"
-                                + " plugins/storage-mapdb and install the plugin again: zkTool.sh plugin install."),
+                List.of("plugins/storage-mapdb: jars in plugins/storage-mapdb/plugin are never used. The"
+                        + " plugin was probably copied into the directory instead of replacing it. Remove"
+                        + " plugins/storage-mapdb and install the plugin again: zkTool.sh plugin install."),
                 failures(""));
     }
 
@@ -122,10 +121,9 @@ class PluginDirectoriesTest {
     void aSecondPluginInADirectoryIsNotShippedAlongSilently() {
         PluginJar.storage("b.mine", "mine").write(jar("storage-mapdb/b.jar"));
         assertEquals(
-                List.of(
-                        "plugins/storage-mapdb: two plugins, a.mapdb in a.jar and b.mine in b.jar. Each"
-                                + " plugin needs its own directory. Remove the unwanted jar, or rebuild the plugin"
-                                + " after mvn clean."),
+                List.of("plugins/storage-mapdb: two plugins, a.mapdb in a.jar and b.mine in b.jar. Each"
+                        + " plugin needs its own directory. Remove the unwanted jar, or rebuild the plugin"
+                        + " after mvn clean."),
                 failures(""));
     }
 
@@ -311,11 +309,10 @@ class PluginDirectoriesTest {
     void aModuleThatProvidesNothingIsToldWhatIsMissing() {
         PluginJar.module("a.rocks").write(jar("storage-rocks/a.jar"));
         assertEquals(
-                List.of(
-                        "plugins/storage-rocks: no provider of a plugin in this directory. The module-info"
-                                + " of a storage plugin must declare provides io.zookit.spi.storage.StorageProvider"
-                                + " with its provider; a jar without module-info names it in META-INF/services. Put"
-                                + " the plugin's jars there or remove it."),
+                List.of("plugins/storage-rocks: no provider of a plugin in this directory. The module-info"
+                        + " of a storage plugin must declare provides io.zookit.spi.storage.StorageProvider"
+                        + " with its provider; a jar without module-info names it in META-INF/services. Put"
+                        + " the plugin's jars there or remove it."),
                 failures("plugin.storage=rocks"));
     }
 
@@ -368,16 +365,14 @@ class PluginDirectoriesTest {
                         "")
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(
-                List.of(
-                        "plugins/storage-rocks: a.rocks.Provider failed to return its id:"
-                                + " java.lang.IllegalStateException: no id today"),
+                List.of("plugins/storage-rocks: a.rocks.Provider failed to return its id:"
+                        + " java.lang.IllegalStateException: no id today"),
                 failures("plugin.storage=rocks"));
         PluginJar.storage("a.rocks", "rocks", "", "if (true) throw new IllegalStateException(\"no disk today\");")
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(
-                List.of(
-                        "plugins/storage-rocks: the plugin storage/rocks cannot be created:"
-                                + " java.lang.IllegalStateException: no disk today"),
+                List.of("plugins/storage-rocks: the plugin storage/rocks cannot be created:"
+                        + " java.lang.IllegalStateException: no disk today"),
                 failures("plugin.storage=rocks"));
     }
 

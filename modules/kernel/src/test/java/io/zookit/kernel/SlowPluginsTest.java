@@ -109,8 +109,8 @@ class SlowPluginsTest {
         };
         Lives.startWatching(MINE, blocks, blocks, running, new PatientCalls(Thread::new, 1, lines::add));
         String start = lines.take();
-        assertTrue(start.contains("session/mine in plugins/session-mine has not completed its start after 1 ms"
-                ), start);
+        assertTrue(
+                start.contains("session/mine in plugins/session-mine has not completed its start after 1 ms"), start);
         running.close();
         assertTrue(interrupted.await(1, TimeUnit.MINUTES), "the start goes on after the close");
         String close = lines.take();

@@ -56,7 +56,7 @@ final class KerberosLogin {
                     callbacks -> {
                         throw new UnsupportedCallbackException(
                                 callbacks[0],
-                                        "a password is required: configure a keyTab or a ticket cache for the login");
+                                "a password is required: configure a keyTab or a ticket cache for the login");
                     },
                     section.modules());
             context.login();

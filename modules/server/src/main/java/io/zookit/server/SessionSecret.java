@@ -116,7 +116,8 @@ final class SessionSecret {
     private static void warnWhenOthersMayRead(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
-            LOG.warn("File {} is readable by every user of this machine; remove the permission with chmod o-r",
+            LOG.warn(
+                    "File {} is readable by every user of this machine; remove the permission with chmod o-r",
                     file.toAbsolutePath());
         }
     }

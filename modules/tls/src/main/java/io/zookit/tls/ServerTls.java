@@ -279,8 +279,8 @@ public final class ServerTls {
     private void take(ServerContext next, StoreSettings keys) throws StoreException {
         long now = clock.wallMillis();
         if (!next.isValidAt(now) && current.isValidAt(now)) {
-            throw keys.wrongLocation(next.text() + ", is not valid now. Put a valid certificate into "
-                    + keys.location() + ".");
+            throw keys.wrongLocation(
+                    next.text() + ", is not valid now. Put a valid certificate into " + keys.location() + ".");
         }
         current = next;
         expiry.begin();

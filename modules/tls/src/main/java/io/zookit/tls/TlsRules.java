@@ -154,7 +154,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                     CIPHER_SUITES,
                     "none of the cipher suites works with " + String.join(", ", protocols)
                             + ", so no client could connect. Add a matching cipher suite, or change " + prefix
-                                    + "enabledProtocols");
+                            + "enabledProtocols");
         }
         return asked;
     }

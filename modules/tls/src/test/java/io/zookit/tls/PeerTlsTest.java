@@ -185,8 +185,7 @@ class PeerTlsTest {
         String refused = exchange(member(forged), "zk2", member(named("zk2")), "zk1");
         assertTrue(
                 refused.contains("is not signed by a CA in ssl.quorum.trustStore.location")
-                        || refused.contains(
-                                "presented no certificate from a CA in ssl.quorum.trustStore.location"),
+                        || refused.contains("presented no certificate from a CA in ssl.quorum.trustStore.location"),
                 refused);
     }
 

@@ -215,7 +215,10 @@ public final class AuthenticateStage implements AutoCloseable {
                 try {
                     return lasts.getAsBoolean();
                 } catch (Throwable failure) {
-                    log.failed(GuardedScheme.subject(packet.scheme()), "lasts", failure,
+                    log.failed(
+                            GuardedScheme.subject(packet.scheme()),
+                            "lasts",
+                            failure,
                             "the identities are treated as expired");
                     return false;
                 }
@@ -309,8 +312,10 @@ public final class AuthenticateStage implements AutoCloseable {
         lanes.forEach((name, lane) -> {
             try {
                 if (!lane.awaitEnd(endNanos - clock.monotonicNanos())) {
-                    LOG.warn("Authentication scheme {} did not stop when interrupted; abandoning {} threads",
-                            name, lane.busy());
+                    LOG.warn(
+                            "Authentication scheme {} did not stop when interrupted; abandoning {} threads",
+                            name,
+                            lane.busy());
                 }
             } catch (InterruptedException hurry) {
                 Thread.currentThread().interrupt();

@@ -89,8 +89,9 @@ public final class Credentials implements AutoCloseable {
             if (step instanceof AuthStep.Identities proved) {
                 return proved.ids();
             }
-            String reason = step instanceof AuthStep.Denied denied ? denied.reason() :
-                    "multi-step authentication is not supported for admin requests";
+            String reason = step instanceof AuthStep.Denied denied
+                    ? denied.reason()
+                    : "multi-step authentication is not supported for admin requests";
             log.denied(subject, client.remoteAddress() + " is denied by " + subject + ": " + reason);
         } catch (ExecutionException failure) {
             log.failed(

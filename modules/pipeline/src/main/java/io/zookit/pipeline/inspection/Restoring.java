@@ -55,10 +55,7 @@ final class Restoring {
             long zxid = replace(content);
             long tookMillis = facts.parts().clock().monotonicMillis() - beganMillis;
             statistics.restoreMillis().add(tookMillis);
-            LOG.info(
-                    "Restored the data from the snapshot in {} ms, at zxid 0x{}",
-                    tookMillis,
-                    Long.toHexString(zxid));
+            LOG.info("Restored the data from the snapshot in {} ms, at zxid 0x{}", tookMillis, Long.toHexString(zxid));
             return zxid;
         } catch (RuntimeException failure) {
             statistics.restoreFailures().incrementAndGet();

@@ -67,8 +67,10 @@ public final class FreeSpaceStep {
                     usableBytes - reservedBytes,
                     floorBytes);
         } else if (before && !low) {
-            LOG.info("Disk space recovered in {}: {} bytes free; accepting writes again",
-                    storage.location(), usableBytes);
+            LOG.info(
+                    "Disk space recovered in {}: {} bytes free; accepting writes again",
+                    storage.location(),
+                    usableBytes);
         }
     }
 

@@ -220,7 +220,7 @@ public final class RoleStep {
         ended.run();
         letClientsGo(
                 "their connections cannot be kept across the election",
-                        connection -> !lastRoleFenced || !sessions.mayGoOn(connection));
+                connection -> !lastRoleFenced || !sessions.mayGoOn(connection));
         lookForLeader(sinceMillis);
     }
 

@@ -80,8 +80,8 @@ public final class AdmitStep {
         if (nowNanos - request.receivedNanos() > waitNanosMax && mayBeDropped(request)) {
             listener.bit(
                     Limit.WAITING_TIME,
-                    () -> connection.peer().remoteAddress() +
-                            ": a request was not executed because it was queued for too long");
+                    () -> connection.peer().remoteAddress()
+                            + ": a request was not executed because it was queued for too long");
             return request.refused(ErrorCode.THROTTLED_OP);
         }
         if (freeSpace.isLow() && request instanceof WriteRequest<?> write && write.grows()) {
@@ -134,10 +134,7 @@ public final class AdmitStep {
 
     /** Drops a stale request and all later requests of its connection, to preserve their order. */
     private void drop(ClientConnection connection) {
-        listener.bit(
-                Limit.STALE,
-                () -> connection.peer().remoteAddress()
-                        + ": a stale request was dropped");
+        listener.bit(Limit.STALE, () -> connection.peer().remoteAddress() + ": a stale request was dropped");
         connection.letGo();
         replies.close(connection);
     }

@@ -80,8 +80,8 @@ public final class HoldStep {
             }
             limits.bit(
                     Limit.UNREAD_ANSWERS,
-                    () -> connection.peer().remoteAddress() +
-                            ": requests are delayed until the client reads earlier responses");
+                    () -> connection.peer().remoteAddress()
+                            + ": requests are delayed until the client reads earlier responses");
             held = new HeldRequests();
             connection.held(held);
             if (!unread.holdsBack(connection)) {
@@ -175,8 +175,8 @@ public final class HoldStep {
         boolean pressing = !forRoom.isEmpty();
         for (ClientConnection slow : unread.tooSlow(nowMillis, each -> patienceMillis(each, pressing), eventBytesMax)) {
             limits.bit(
-                    Limit.SLOW_CLIENT, () -> slow.peer().remoteAddress() +
-                            " closed: the client is not reading its responses");
+                    Limit.SLOW_CLIENT,
+                    () -> slow.peer().remoteAddress() + " closed: the client is not reading its responses");
             slow.transport().close();
         }
     }

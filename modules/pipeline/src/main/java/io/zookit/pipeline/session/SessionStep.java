@@ -125,9 +125,8 @@ public final class SessionStep {
             }
         }
         if (ttlOwners > 0) {
-            LOG.warn(
-                    "Found TTL znodes, but extendedTypesEnabled is not true; they are treated as ephemeral"
-                            + " znodes and do not expire");
+            LOG.warn("Found TTL znodes, but extendedTypesEnabled is not true; they are treated as ephemeral"
+                    + " znodes and do not expire");
         }
     }
 
@@ -164,8 +163,11 @@ public final class SessionStep {
 
     /** Rejects an attempt to resume a session that has ended or whose password is wrong, and closes the connection. */
     void refuse(ClientConnection connection, long sessionId) {
-        LOG.info("Refusing the request from {} to resume session 0x{}: the session has ended or the password is"
-                + " wrong", connection.peer().remoteAddress(), Long.toHexString(sessionId));
+        LOG.info(
+                "Refusing the request from {} to resume session 0x{}: the session has ended or the password is"
+                        + " wrong",
+                connection.peer().remoteAddress(),
+                Long.toHexString(sessionId));
         replies.connected(connection, ConnectResponse.refused());
         replies.close(connection);
     }

@@ -108,8 +108,8 @@ final class NameRules {
             // The empty alternative always matches, and the pattern still defines all groups.
             var unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
         } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
-            throw new IllegalArgumentException("\"" + to + "\" is not a valid replacement: " + wrong.getMessage(),
-                    wrong);
+            throw new IllegalArgumentException(
+                    "\"" + to + "\" is not a valid replacement: " + wrong.getMessage(), wrong);
         }
     }
 

@@ -144,8 +144,8 @@ final class SaslScheme implements AuthScheme, Lifecycle {
 
         private AuthStep failed(String reason) {
             if (settings.keepsFailed()) {
-                LOG.warn("SASL authentication failed; keeping the connection open (allowSaslFailedClients): {}",
-                        reason);
+                LOG.warn(
+                        "SASL authentication failed; keeping the connection open (allowSaslFailedClients): {}", reason);
                 return new AuthStep.Identities(List.of());
             }
             return new AuthStep.Denied(reason);

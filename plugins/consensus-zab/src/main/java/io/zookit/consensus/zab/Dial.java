@@ -97,8 +97,8 @@ final class Dial {
         while (failed.cardinality() < targets.size()) {
             long leftMillis = endMillis - clock.monotonicMillis();
             if (leftMillis <= 0 || isOver()) {
-                throw new IOException(isOver() ? "the connection attempt was canceled"
-                        : "the connection attempt timed out");
+                throw new IOException(
+                        isOver() ? "the connection attempt was canceled" : "the connection attempt timed out");
             }
             if (attempts < ATTEMPTS_MAX) {
                 attempt(target(attempts, failed), (int) leftMillis);

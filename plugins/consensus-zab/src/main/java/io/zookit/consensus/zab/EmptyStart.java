@@ -70,8 +70,10 @@ final class EmptyStart implements MissingData {
         try {
             Files.deleteIfExists(marker);
         } catch (IOException e) {
-            LOG.warn("Cannot delete {} ({}). The file is no longer needed; delete the file manually",
-                    marker, e.toString());
+            LOG.warn(
+                    "Cannot delete {} ({}). The file is no longer needed; delete the file manually",
+                    marker,
+                    e.toString());
         }
     }
 }

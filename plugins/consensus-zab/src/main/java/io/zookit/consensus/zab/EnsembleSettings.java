@@ -153,8 +153,8 @@ record EnsembleSettings(
         if (self == null) {
             throw settings.invalid(
                     MEMBERS.name(),
-                    "there is no line server." + serverId + ", and " + serverId +
-                            " is this server's id (myid); correct the server lines or the id. A server that was"
+                    "there is no line server." + serverId + ", and " + serverId
+                            + " is this server's id (myid); correct the server lines or the id. A server that was"
                             + " removed from the ensemble needs its own server line to rejoin");
         }
         warnAboutPeerType(settings, self);

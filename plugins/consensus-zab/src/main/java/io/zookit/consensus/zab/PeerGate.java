@@ -160,9 +160,8 @@ final class PeerGate {
         ByteIntake intake = new ByteIntake(socket.getInputStream());
         if (intake.need(1).get(intake.unread().position()) != HANDSHAKE) {
             if (!settings.takesPlain()) {
-                String reason =
-                        "the peer does not use TLS. If the peer is a member, set sslQuorum=true on the"
-                                + " peer; during a migration to TLS, set portUnification=true on this server";
+                String reason = "the peer does not use TLS. If the peer is a member, set sslQuorum=true on the"
+                        + " peer; during a migration to TLS, set portUnification=true on this server";
                 failures.tell(socket.getRemoteSocketAddress(), reason);
                 throw new IOException(reason);
             }

@@ -95,7 +95,7 @@ final class PortListener {
                 if (tries == triesMax) {
                     failed.accept("the " + what + " port " + wanted + " cannot be opened: " + e.getMessage()
                             + ". Free the port (check whether this server is already running), or correct"
-                                    + " this server's server line");
+                            + " this server's server line");
                     return null;
                 }
                 failures.tellOfPort(wanted, "the " + what + " port cannot be opened yet: " + e.getMessage());

@@ -217,8 +217,10 @@ final class QuorumLinks {
     private void admitted(PeerStream stream) {
         long name = lastLearner + 1;
         if (links.size() >= LINKS_MAX) {
-            LOG.warn("Refusing the quorum connection from {}: {} connections are already open",
-                    stream.peer(), links.size());
+            LOG.warn(
+                    "Refusing the quorum connection from {}: {} connections are already open",
+                    stream.peer(),
+                    links.size());
             stream.close();
         } else if (begin(name, stream)) {
             lastLearner = name;

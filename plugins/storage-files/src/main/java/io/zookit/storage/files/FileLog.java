@@ -159,8 +159,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     private void requireSound() {
         if (failed) {
-            throw new StorageException("an earlier write to the log in " + directory
-                    + " has failed; restart the server", null);
+            throw new StorageException(
+                    "an earlier write to the log in " + directory + " has failed; restart the server", null);
         }
     }
 

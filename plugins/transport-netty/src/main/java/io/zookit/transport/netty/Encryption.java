@@ -133,9 +133,7 @@ final class Encryption implements Executor {
             thread.join(1000);
         }
         if (!ended) {
-            LOG.warn(
-                    "A TLS handshake is still blocked {} ms after shutdown was requested",
-                    timeoutMillis);
+            LOG.warn("A TLS handshake is still blocked {} ms after shutdown was requested", timeoutMillis);
         }
     }
 }

@@ -114,7 +114,8 @@ final class RecordGate extends ChannelDuplexHandler {
             } else {
                 encryption
                         .failures()
-                        .tell(to.peer().remoteAddress(),
+                        .tell(
+                                to.peer().remoteAddress(),
                                 "the client does not use TLS; plaintext clients must connect to clientPort");
                 to.close();
             }
@@ -165,7 +166,8 @@ final class RecordGate extends ChannelDuplexHandler {
                         .failures()
                         .tell(
                                 to.peer().remoteAddress(),
-                                again ? "the client requested a second handshake"
+                                again
+                                        ? "the client requested a second handshake"
                                         : "the client sent data that is not TLS");
                 to.close();
                 return false;

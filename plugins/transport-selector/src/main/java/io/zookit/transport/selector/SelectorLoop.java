@@ -158,7 +158,7 @@ final class SelectorLoop implements Executor {
             if (thread.isAlive()) {
                 LOG.warn(
                         "The transport is still running {} ms after shutdown was requested",
-                                settings.closeTimeoutMillis());
+                        settings.closeTimeoutMillis());
             }
         } catch (InterruptedException hurry) {
             LOG.warn("Interrupted while closing the transport; unsent responses may be lost");
