@@ -57,7 +57,7 @@ class EnsembleOrderIT {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             Member first = ensemble.member(1);
             first.start(List.of("admin.enableServer=false"));
-            ensemble.awaitServes(1);
+            Waiting.until(() -> first.mode().equals("standalone"), first::text);
             try (Client client = Client.connect(first.connectString())) {
                 client.zk().create("/kept", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }

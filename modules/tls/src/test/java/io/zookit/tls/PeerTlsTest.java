@@ -104,7 +104,7 @@ class PeerTlsTest {
         assertTrue(other.contains("dialer: server 2's certificate is for zk2, and not for zk3;"), other);
         String stranger = exchange(one, "zk2", two, "zk2", "zk3");
         assertTrue(stranger.contains("listener: it's certificate is for zk1, and not for zk2, zk3;"), stranger);
-        assertTrue(stranger.contains("dialer: server 2 has "), stranger);
+        assertTrue(stranger.contains("dialer: server 2 rejected this server's certificate"), stranger);
         assertTrue(one.isFor(List.of("zk1")) && !one.isFor(List.of("zk2")));
     }
 
@@ -196,6 +196,6 @@ class PeerTlsTest {
                         SettingException.class,
                         () -> PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), none), ServerClock.system()))
                 .getMessage());
-        assertTrue(said.contains("Write ssl.quorum.keyStore.location=<file"), said);
+        assertTrue(said.contains("Set ssl.quorum.keyStore.location=<file"), said);
     }
 }
