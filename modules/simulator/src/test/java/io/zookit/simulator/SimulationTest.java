@@ -93,7 +93,6 @@ class SimulationTest {
             "abandons snapshot",
             "expires",
             "event",
-            "Revalidated",
             "Sync",
             "moves",
             "abandons",
