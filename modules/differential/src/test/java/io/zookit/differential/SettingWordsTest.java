@@ -84,6 +84,9 @@ class SettingWordsTest {
             "ssl.x509.clientCertIdSanExtractMatcherGroupIndex",
             "ssl.x509.clientCertIdSanMatchType");
 
+    /** ZooKeeper added these keys after the version that the test compares with. */
+    private static final List<String> NEWER = List.of("multiRead.maxOps", "multiRead.maxResponseBytes");
+
     @TempDir
     private Path directory;
 
@@ -149,6 +152,7 @@ class SettingWordsTest {
             String our = new OwnSettings(directory.resolve(trial.file())).value(key);
             boolean same = our.equals(their)
                     || UNREACHABLE.contains(key)
+                    || NEWER.contains(key)
                     || SettingDeviation.allow(trial.key(), trial.word().strip(), our, their);
             if (!same) {
                 differing.add(key + "=" + trial.word() + ": here " + our + ", there " + their);
