@@ -130,7 +130,7 @@ start() {
   if [ ! -f "$data/myid" ]; then
     echo "$id" > "$data/myid"
   elif [ "$(tr -d '[:space:]' < "$data/myid")" != "$id" ]; then
-    echo "$data is of server $(< "$data/myid"), and $name is server $id: set ZOO_MEMBER_FIRST_ID to the number of the first server" >&2
+    echo "$data belongs to server $(< "$data/myid"), but $name is server $id: set ZOO_MEMBER_FIRST_ID to the number of the first server" >&2
     exit 2
   fi
   serve_found_data
@@ -163,7 +163,7 @@ refuse_another_place() {
   [ -n "$other" ] || return 0
   place="${other%/myid}"
   place="${place#"$volume"}"
-  echo "$data holds no data, and ${other%/myid} in the same volume is of server $(< "$other"). To use that data, set persistence.directory of the" \
+  echo "$data holds no data, and ${other%/myid} in the same volume belongs to server $(< "$other"). To use that data, set persistence.directory of the" \
     "chart to \"${place#/}\"; to start without it, remove $other first" >&2
   exit 2
 }

@@ -44,8 +44,8 @@ usage() {
 verb="${1:-}"
 case "$verb" in
   start | stop | restart | kill | status) shift ;;
-  "") usage "There is no verb." ;;
-  *) usage "$verb is no verb." ;;
+  "") usage "A command is required." ;;
+  *) usage "Unknown command: $verb" ;;
 esac
 
 directory=run/cluster
@@ -103,7 +103,7 @@ existing() {
 
 # Whether an option was left out, or says what the zoo.cfg files say: they count once they are there.
 is_as_given() {
-  [ -z "$2" ] || [ "$1" = "$2" ] || usage "$directory holds servers with another $3, $1: leave the option out, or choose another --dir."
+  [ -z "$2" ] || [ "$1" = "$2" ] || usage "The servers in $directory were created with $3 $1: omit the option, or choose another --dir."
 }
 
 check_given() {
@@ -143,8 +143,8 @@ create() {
   quorum_port="${quorum_port:-2888}"
   election_port="${election_port:-3888}"
   admin_port="${admin_port:-8080}"
-  [ "$count" -le 9 ] || usage "More than 9 servers on one machine are not set up by this script."
-  [ "$count" -ge 2 ] || usage "One server is no ensemble: bin/zkServer.sh starts it."
+  [ "$count" -le 9 ] || usage "This script supports at most 9 servers."
+  [ "$count" -ge 2 ] || usage "An ensemble needs at least 2 servers. Use bin/zkServer.sh for a standalone server."
   mkdir -p "$directory" || exit 1
   directory="$(CDPATH= cd "$directory" && pwd -P)"
   for ((number = 1; number <= count; number++)); do
@@ -234,7 +234,7 @@ kill_servers() {
       rm -f "$pid_file"
       echo "server $number: killed"
     else
-      echo "server $number: does not run"
+      echo "server $number: not running"
       failed=1
     fi
   done
@@ -296,7 +296,7 @@ print_status() {
 }
 
 if [ -z "$(existing)" ]; then
-  [ "$verb" = start ] || usage "$directory holds no servers: start makes them."
+  [ "$verb" = start ] || usage "$directory contains no servers: run start to create them."
   create
 else
   check_given
@@ -306,7 +306,7 @@ if [ "${#numbers[@]}" -eq 0 ]; then
   numbers=($(existing))
 fi
 for number in "${numbers[@]}"; do
-  [ -f "$(config_of "$number")" ] || usage "there is no server $number in $directory."
+  [ -f "$(config_of "$number")" ] || usage "There is no server $number in $directory."
 done
 
 case "$verb" in

@@ -14,7 +14,7 @@ set -- "${arguments[@]}"
 . "$ZOOBINDIR/zkFolders.sh"
 
 usage() {
-  echo "Usage: $0 [--configfile FILE (now $ZOOCFG)] [--myid NUMBER from 0 to 255] [--force] [-h | --help]"
+  echo "Usage: $0 [--configfile FILE (default $ZOOCFG)] [--myid NUMBER from 0 to 255] [--force] [-h | --help]"
   exit "${1:-1}"
 }
 

@@ -73,7 +73,7 @@ prepare_directories() {
 # A mistyped or unmounted directory shows as one without any storage in it.
 require_initialised() {
   if [ -z "$(find "$2/" -mindepth 1 -maxdepth 1 -type d ! -name lost+found ! -name logs 2> /dev/null | head -n 1)" ]; then
-    echo "ZooKeeper $1 directory is missing at $2 fix the path, or start once without ZOO_DATADIR_AUTOCREATE_DISABLE to create it"
+    echo "ZooKeeper $1 directory is missing at $2. Fix the path, or start once without ZOO_DATADIR_AUTOCREATE_DISABLE to create it"
     exit 1
   fi
 }

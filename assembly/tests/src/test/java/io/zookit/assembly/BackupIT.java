@@ -120,7 +120,7 @@ class BackupIT {
             next = client.zk().create("/queue/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
         }
         String sound = tool(0, "verify", "nightly").text();
-        assertTrue(sound.contains("sound") && sound.contains(content), sound + " instead of " + content);
+        assertTrue(sound.contains("backup: valid") && sound.contains(content), sound + " instead of " + content);
         try (Server server = Server.start(DISTRIBUTION, directory.resolve("to"), TTL);
                 Client client = Client.connect(server)) {
             Znodes.authenticate(client.zk());
@@ -230,7 +230,7 @@ class BackupIT {
             bytes[bytes.length / 2] ^= 1;
             Files.write(directory.resolve("nightly"), bytes);
             String found = tool(1, "verify", "nightly").text();
-            assertTrue(found.contains("NOT SOUND: nightly: is damaged"), found);
+            assertTrue(found.contains("INVALID: nightly: is damaged"), found);
             tool(3, "restore", "nightly", server.connectString());
             assertNull(client.zk().exists("/app", false));
         }

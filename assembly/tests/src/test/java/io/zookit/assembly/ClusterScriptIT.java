@@ -93,17 +93,17 @@ class ClusterScriptIT {
         assertEquals(1, count("server " + leader + ": .*STOPPED", again), again);
         run(0, "stop", "--client-port", Integer.toString(port));
         assertFalse(Files.exists(home().resolve("1/server.pid")));
-        assertTrue(run(2, "start", "--servers", "4").contains("holds servers with another --servers, 3"));
+        assertTrue(run(2, "start", "--servers", "4").contains("were created with --servers 3"));
         run(1, "status");
     }
 
     @Test
     void invalidUsageIsReportedAndChangesNothing() throws Exception {
-        assertTrue(run(2).contains("There is no verb"));
-        assertTrue(run(2, "begin").contains("begin is no verb"));
-        assertTrue(run(2, "status").contains("holds no servers: start makes them"));
+        assertTrue(run(2).contains("A command is required"));
+        assertTrue(run(2, "begin").contains("Unknown command: begin"));
+        assertTrue(run(2, "status").contains("contains no servers: run start to create them"));
         assertTrue(run(2, "start", "--servers", "many").contains("--servers needs a number"));
-        assertTrue(run(2, "start", "--servers", "1").contains("One server is no ensemble"));
+        assertTrue(run(2, "start", "--servers", "1").contains("An ensemble needs at least 2 servers"));
         assertTrue(run(2, "start", "now").contains("now is neither an option nor the number of a server"));
         assertFalse(Files.exists(home()));
     }

@@ -43,10 +43,10 @@ final class BackupText {
             if (!BackupReader.mayBeBackup(file)) {
                 return null;
             }
-            out.println("backup: sound, " + of(BackupReader.verify(file)));
+            out.println("backup: valid, " + of(BackupReader.verify(file)));
             return Main.EXIT_NORMAL;
         } catch (DamagedBackupException damaged) {
-            out.println("backup: NOT SOUND: " + damaged.getMessage());
+            out.println("backup: INVALID: " + damaged.getMessage());
             return Main.EXIT_FINDINGS;
         } catch (IOException e) {
             throw new ToolException(file + " cannot be read: " + e);

@@ -64,10 +64,10 @@ final class VerifyCommand extends DataCommand {
 
     private void check(PrintWriter out, String what, Reading reading) {
         try {
-            out.println(what + ": sound, " + reading.run());
+            out.println(what + ": valid, " + reading.run());
         } catch (StorageException | BrokenSnapshotException e) {
             findings++;
-            out.println(what + ": NOT SOUND: " + e.getMessage());
+            out.println(what + ": INVALID: " + e.getMessage());
         }
         out.flush();
     }

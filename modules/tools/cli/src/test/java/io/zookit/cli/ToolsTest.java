@@ -266,14 +266,14 @@ final class ToolsTest {
     void everythingIsVerified() throws IOException {
         Run sound = run("verify", source);
         assertEquals(0, sound.exitCode(), sound.text());
-        assertTrue(sound.text().contains("log: sound, " + TRANSACTIONS + " transactions"), sound.text());
+        assertTrue(sound.text().contains("log: valid, " + TRANSACTIONS + " transactions"), sound.text());
         assertTrue(sound.text().contains("digest " + expected.digest()), sound.text());
 
         flip(onlyFile("source", "snapshot."), 100);
         Run damaged = run("verify", source);
         assertEquals(1, damaged.exitCode(), damaged.text());
-        assertTrue(damaged.text().contains("snapshot of 0x0: NOT SOUND"), damaged.text());
-        assertTrue(damaged.text().contains("state: sound"), "the log begins at the beginning: " + damaged.text());
+        assertTrue(damaged.text().contains("snapshot of 0x0: INVALID"), damaged.text());
+        assertTrue(damaged.text().contains("state: valid"), "the log begins at the beginning: " + damaged.text());
     }
 
     @Test
@@ -284,8 +284,8 @@ final class ToolsTest {
         Files.createSymbolicLink(snapshot, snapshot.getFileName());
         Run unreadable = run("verify", source);
         assertEquals(1, unreadable.exitCode(), unreadable.text());
-        assertTrue(unreadable.text().contains("snapshot of 0x0: NOT SOUND: cannot "), unreadable.text());
-        assertTrue(unreadable.text().contains("state: sound"), unreadable.text());
+        assertTrue(unreadable.text().contains("snapshot of 0x0: INVALID: cannot "), unreadable.text());
+        assertTrue(unreadable.text().contains("state: valid"), unreadable.text());
     }
 
     @Test
