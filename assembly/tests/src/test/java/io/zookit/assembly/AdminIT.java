@@ -119,7 +119,7 @@ class AdminIT {
             String said = server.process().text();
             assertTrue(said.contains("WARN  AdminServer - Cannot serve admin commands"), said);
             taken.close();
-            server.process().awaitLine("AdminServer - admin commands on");
+            server.process().awaitLine("AdminServer - Serving admin commands on");
             assertEquals(
                     200, HttpPage.get(taken.getLocalPort(), "/commands/ruok").status());
         } finally {

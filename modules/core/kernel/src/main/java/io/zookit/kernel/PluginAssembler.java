@@ -159,7 +159,7 @@ final class PluginAssembler {
                 refused = invalid;
                 problems.add(Problem.error(String.valueOf(invalid.getMessage())));
             } catch (RuntimeException | Error broken) {
-                LOG.debug("the plugin {} failed", candidate.name(), broken);
+                LOG.debug("Plugin {} failed", candidate.name(), broken);
                 problems.add(Problem.error(
                         candidate.place() + ": the plugin " + candidate.name() + " cannot be created: " + broken));
             }

@@ -113,7 +113,7 @@ public final class StorageComparison {
                 .build();
         try (Storage opened = Plugins.loadStorage(other, source, surroundings)) {
             opened.open();
-            opened.repairs().forEach(repair -> LOG.warn("repaired: {}", repair));
+            opened.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
             return StoredExtent.of(opened);
         } catch (StartException | StorageException unreadable) {
             LOG.warn(

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StallMonitor {
     private final ConcurrentTaskTracker pages = new ConcurrentTaskTracker("pages");
-    private final ConcurrentTaskTracker metrics = new ConcurrentTaskTracker("numbers for monitoring");
+    private final ConcurrentTaskTracker metrics = new ConcurrentTaskTracker("metrics");
     private final Consumer<String> log;
     private @Nullable StallWatchdog watchdog;
     private boolean stopped;

@@ -145,9 +145,9 @@ public final class ZookitServer implements AutoCloseable {
         Storage storage = plugins.storage();
         running.push(storage::close);
         storage.open();
-        storage.repairs().forEach(repair -> LOG.warn("repaired: {}", repair));
+        storage.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
         DataDirectories.refuseForeignData(config, storage, new StorageComparison(config, source, surroundings));
-        LOG.info("data in {}", storage.location());
+        LOG.info("Using the data in {}", storage.location());
 
         ServerIdentity identity = ServerIdentity.of(config);
         InProcessTransport transport = new InProcessTransport(sockets);
@@ -191,13 +191,13 @@ public final class ZookitServer implements AutoCloseable {
         try {
             transport.execute(() -> {});
         } catch (TransportException refused) {
-            LOG.debug("the transport says so again when it is started", refused);
+            LOG.debug("Cannot initialize the transport; the error is reported when the transport starts", refused);
         }
     }
 
     private String addressesText() {
         String secure =
-                secureClientAddress().map(address -> "by TLS on " + address).orElse("");
+                secureClientAddress().map(address -> "over TLS on " + address).orElse("");
         boolean secureAlone =
                 secureClientAddress().filter(clientAddress()::equals).isPresent();
         return secureAlone ? secure : "on " + clientAddress() + (secure.isEmpty() ? "" : ", " + secure);
@@ -332,7 +332,7 @@ public final class ZookitServer implements AutoCloseable {
      */
     private Optional<String> blamed(Throwable failure) {
         Plugins made = plugins;
-        return made == null ? Optional.empty() : made.blamedFor(failure).map(" by a fault of the plugin "::concat);
+        return made == null ? Optional.empty() : made.blamedFor(failure).map(" because of a fault in the plugin "::concat);
     }
 
     /** Handles a fatal failure. The server acknowledges nothing further, and a new thread closes all components. */

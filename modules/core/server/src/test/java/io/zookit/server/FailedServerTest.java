@@ -63,7 +63,7 @@ class FailedServerTest {
                     opening.get(),
                     assertThrows(IllegalStateException.class, () -> start("plugin.storage", "breaking")));
             log.await(
-                    "Startup failed by a fault of the plugin storage/breaking in ",
+                    "Startup failed because of a fault in the plugin storage/breaking in ",
                     ": java.lang.IllegalStateException: the pool is closed");
         }
     }

@@ -148,7 +148,7 @@ final class EffectDispatcher implements ZabEffects {
     @Override
     public void discardsHistoryFor(long serverId) {
         LOG.warn(
-                "Discarding this server's history: the history holds only sessions and conflicts with the history of server {}. The discarded sessions expire",
+                "Discarding this server's transaction log because it conflicts with the log of server {}. No znode data is lost: the discarded log contains only sessions, which will expire",
                 serverId);
     }
 

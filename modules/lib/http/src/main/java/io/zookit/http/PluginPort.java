@@ -180,7 +180,7 @@ public final class PluginPort implements AutoCloseable {
         if (open == null) {
             opened.close();
         } else {
-            log.info("{} on {}{}{}", offer.what(), opened.address(), offer.path(), wayText());
+            log.info("Serving {} on {}{}{}", offer.what(), opened.address(), offer.path(), wayText());
             announcements.forEach((title, path) -> log.info("{} at {}{}", title, origin(opened.address()), path));
         }
     }
@@ -210,7 +210,7 @@ public final class PluginPort implements AutoCloseable {
         return switch (encryption) {
             case NONE -> "";
             case CHOICE -> ", with and without TLS";
-            case ALWAYS -> ", by TLS";
+            case ALWAYS -> ", over TLS";
         };
     }
 

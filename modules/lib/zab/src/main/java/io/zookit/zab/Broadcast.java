@@ -129,7 +129,7 @@ final class Broadcast implements BroadcastState {
     /** Handles a learner's acknowledgement that its log is durable up to a zxid. */
     void acknowledged(Learner learner, long zxid) {
         if (zxid > lastProposed || Zxid.counter(zxid) == 0 || !learner.isLive() || learner.isObserver()) {
-            learners.drop(learner, "acknowledged " + Zxid.text(zxid) + ", which it was not sent to acknowledge");
+            learners.drop(learner, "acknowledged " + Zxid.text(zxid) + ", which was not proposed to it");
         } else {
             learner.acked(zxid, core.nowMillis());
             // Most acknowledgements arrive after the commit and need no quorum check.

@@ -112,7 +112,7 @@ final class CommitFloor {
         say(
                 leader,
                 "server " + leader
-                        + " leads with a history that lacks what this server knows to be committed: it ends with "
+                        + " is the leader but lacks committed transactions: its log ends at "
                         + Zxid.text(lastZxid) + ", and " + Zxid.text(zxid) + " is committed");
         return true;
     }
@@ -134,7 +134,7 @@ final class CommitFloor {
     void meetsEmpty(long leader) {
         say(
                 leader,
-                "server " + leader + " leads with a history without data, and this server has data that is committed");
+                "server " + leader + " is the leader but has no data, while this server has committed data");
     }
 
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */
@@ -155,7 +155,7 @@ final class CommitFloor {
         say(
                 serverId,
                 "server " + serverId
-                        + " holds data of another history, which began separately from the one of this server");
+                        + " has data from another history of transactions, unrelated to this server's data");
     }
 
     private void say(long serverId, String reason) {

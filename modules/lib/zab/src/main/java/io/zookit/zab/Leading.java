@@ -161,7 +161,7 @@ final class Leading extends ActiveRole {
         } else if (message instanceof QuorumMessage.Unknown) {
             return;
         } else if (!learner.isSynced()) {
-            learners.drop(learner, "sent " + message.getClass().getSimpleName() + " before it had the history");
+            learners.drop(learner, "sent " + message.getClass().getSimpleName() + " before it was synchronized");
         } else {
             service(learner, message);
         }
@@ -210,9 +210,9 @@ final class Leading extends ActiveRole {
         } else if (info.protocolVersion() < LearnerInfo.PROTOCOL_VERSION) {
             learners.drop(learner, "uses a protocol older than ZooKeeper 3.4");
         } else if (acceptedEpoch < 0 || acceptedEpoch >= EPOCH_MAX) {
-            learners.drop(learner, "has promised the epoch " + acceptedEpoch + ", after which none is left");
+            learners.drop(learner, "has accepted the epoch " + acceptedEpoch + ", which is out of range");
         } else if (core.election.hasForeignHistory(info.serverId())) {
-            learners.drop(learner, "holds data of another history");
+            learners.drop(learner, "has data from another history of transactions");
         } else if (info.configVersion() > core.membership().version() && core.settings.reconfigEnabled()) {
             learners.drop(learner, "has a newer configuration than this leader: " + Zxid.text(info.configVersion()));
         } else {

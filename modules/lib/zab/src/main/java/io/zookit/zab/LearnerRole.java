@@ -209,7 +209,7 @@ abstract class LearnerRole extends ActiveRole {
     private void leaveIfLeaderHasFailed() {
         if (monitor.leaderHasFailed()) {
             refuse("the leader, server " + leader + ", has been silent for " + monitor.silenceMillis()
-                    + " ms, and a quorum has lost it too");
+                    + " ms, and a quorum has also lost contact with it");
         }
     }
 
@@ -362,7 +362,7 @@ abstract class LearnerRole extends ActiveRole {
             refuse("LEADERINFO arrived twice");
         } else if (info.epoch() < core.epochs.accepted()) {
             core.floor.meetsEpoch(leader, info.epoch());
-            refuse("the leader's epoch " + info.epoch() + " is before the promised one, " + core.epochs.accepted());
+            refuse("the leader's epoch " + info.epoch() + " is older than the accepted epoch " + core.epochs.accepted());
         } else {
             step = Step.CHOSEN;
             epoch = info.epoch();

@@ -62,7 +62,7 @@ public record Membership(
         }
         weights.forEach((id, weight) -> {
             if (weight < 0) {
-                throw new MembershipFormatException("weight." + id + " is " + weight + "; the least is 0");
+                throw new MembershipFormatException("weight." + id + " is " + weight + "; the minimum is 0");
             }
         });
     }

@@ -64,12 +64,12 @@ public record MembershipChange(
         Membership proposed = standing.proposed();
         if (proposed != null && proposed.version() != now.version()) {
             return refused(
-                    ErrorCode.RECONFIG_IN_PROGRESS, "the change of " + Zxid.text(proposed.version()) + " is under way");
+                    ErrorCode.RECONFIG_IN_PROGRESS, "the change of " + Zxid.text(proposed.version()) + " is in progress");
         }
         if (fromVersion != -1 && fromVersion != now.version()) {
             return refused(
                     ErrorCode.BAD_VERSION,
-                    "the version is " + Zxid.text(now.version()) + ", asked was for " + Zxid.text(fromVersion));
+                    "the version is " + Zxid.text(now.version()) + ", but the request requires " + Zxid.text(fromVersion));
         }
         Membership next;
         try {
@@ -79,14 +79,14 @@ public record MembershipChange(
         }
         int voters = next.voters().size();
         if (voters < votersMin) {
-            return refused(ErrorCode.BAD_ARGUMENTS, "of " + voters + " voters; an ensemble has at least " + votersMin);
+            return refused(ErrorCode.BAD_ARGUMENTS, "the new membership has " + voters + " voters; the minimum is " + votersMin);
         }
         if (!next.quorum().contains(standing.synced())) {
             return refused(
                     ErrorCode.NEW_CONFIG_NO_QUORUM,
                     "of the voters " + next.voters() + " only "
                             + common(next.voters(), standing.synced())
-                            + " are connected and have the history; start the others first");
+                            + " are connected and synchronized; start the others first");
         }
         return new Outcome.Proposable(next);
     }
@@ -105,7 +105,7 @@ public record MembershipChange(
     private Membership joinedAndLeft(Membership now) {
         if (!now.groups().isEmpty()) {
             throw new MembershipFormatException(
-                    "an ensemble with groups is changed by naming all of its lines, not by joining and leaving");
+                    "an ensemble with groups cannot be changed incrementally; specify the complete membership");
         }
         SortedMap<Long, Member> members = new TreeMap<>(now.members());
         for (String id : parts(leaving)) {
@@ -115,7 +115,7 @@ public record MembershipChange(
             Member member = MembershipText.member(line);
             if (member.client().isEmpty() && member.secureClient().isEmpty()) {
                 throw new MembershipFormatException(
-                        "\"" + line + "\" names no client port; a server that joins needs all three");
+                        "\"" + line + "\" names no client port; a joining server needs a quorum, an election and a client port");
             }
             members.put(member.id(), member);
         }

@@ -122,7 +122,7 @@ final class MembershipText {
     private static int port(String text, String line) {
         long port = number(text.strip(), 10, line);
         if (port < 0 || port > PORT_MAX) {
-            throw new MembershipFormatException("\"" + line + "\": " + port + " is no port");
+            throw new MembershipFormatException("\"" + line + "\": " + port + " is not a valid port");
         }
         return (int) port;
     }
@@ -131,7 +131,7 @@ final class MembershipText {
         try {
             return Long.parseLong(text, radix);
         } catch (NumberFormatException e) {
-            throw new MembershipFormatException("\"" + line + "\": \"" + text + "\" is no number");
+            throw new MembershipFormatException("\"" + line + "\": \"" + text + "\" is not a number");
         }
     }
 

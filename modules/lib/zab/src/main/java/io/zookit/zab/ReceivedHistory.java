@@ -48,10 +48,10 @@ final class ReceivedHistory {
         begun = true;
         committedZxid = zxid;
         if (core.floor.forbids(leader, zxid)) {
-            return "the leader wants " + Zxid.text(core.floor.zxid()) + " removed, which is committed";
+            return "the leader requests a truncation that would remove " + Zxid.text(core.floor.zxid()) + ", which is committed";
         }
         if (zxid > core.log.lastZxid()) {
-            return "the leader requests a truncation after " + Zxid.text(zxid) + "; it ends with "
+            return "the leader requests a truncation after " + Zxid.text(zxid) + ", but the log ends with "
                     + Zxid.text(core.log.lastZxid());
         }
         if (zxid < core.log.history().afterZxid()) {
@@ -74,7 +74,7 @@ final class ReceivedHistory {
     String snap(long link, long zxid) {
         begun = true;
         if (core.floor.forbids(leader, zxid)) {
-            return "the leader's snapshot of " + Zxid.text(zxid) + " is older than what is committed, "
+            return "the leader's snapshot of " + Zxid.text(zxid) + " is older than the committed zxid "
                     + Zxid.text(core.floor.zxid());
         }
         if (core.floor.zxid() == 0) {
@@ -89,7 +89,7 @@ final class ReceivedHistory {
     @Nullable
     String replaced() {
         if (core.log.lastZxid() != committedZxid) {
-            return "the log ends with " + Zxid.text(core.log.lastZxid()) + " where the leader wanted "
+            return "the log ends with " + Zxid.text(core.log.lastZxid()) + ", but the leader requested "
                     + Zxid.text(committedZxid);
         }
         core.wantsSnapshot(false);

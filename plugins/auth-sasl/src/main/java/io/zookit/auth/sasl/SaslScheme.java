@@ -59,10 +59,10 @@ final class SaslScheme implements AuthScheme, Lifecycle {
             Optional<LoginSection> section = LoginSection.read(settings.section(), settings.file());
             if (section.isEmpty()) {
                 LOG.info(
-                        "SASL client authentication is disabled: there is no section {} in {}",
+                        "SASL client authentication is disabled: JAAS section {} was not found ({})",
                         settings.section(),
                         settings.file().isEmpty()
-                                ? "a JAAS file. No JAAS file is configured. Specify the file with java.security.auth.login.config"
+                                ? "no JAAS file is configured; to enable SASL, set java.security.auth.login.config"
                                 : settings.file());
                 return;
             }

@@ -36,11 +36,7 @@ final class EmptyStart implements MissingData {
     @Override
     public void abstains(long serverId) {
         LOG.warn(
-                "This server has no data or incomplete data, while server {} has data. This server does not"
-                        + " vote until it has synchronized with a leader. If the members with data are too few to"
-                        + " elect a leader, this server votes once all voters are reachable. If a voter is"
-                        + " permanently lost, or this server lost no data, create the empty file {} and restart this"
-                        + " server",
+                "Not voting in leader elections: this server's data is missing or incomplete, and server {} has data. Voting starts after this server has synchronized with a leader, or when all voters are reachable. To vote immediately (only if this server lost no data or a voter is permanently lost), create the empty file {} and restart this server",
                 serverId,
                 marker);
     }
@@ -57,8 +53,7 @@ final class EmptyStart implements MissingData {
     @Override
     public void isElsewhere(String reason) {
         LOG.error(
-                "{}. This server keeps its data and waits until a member that has the same data leads. To"
-                        + " keep this server's data, stop the members that lack the data, clear their data"
+                "Conflicting data in the ensemble: {}. Waiting for a leader that has this server's data. To keep this server's data, stop the members that lack the data, clear their data"
                         + " directories and start them while this server is running. To keep the data of the other"
                         + " members instead, stop this server, clear the data directory {} and restart this server",
                 reason,

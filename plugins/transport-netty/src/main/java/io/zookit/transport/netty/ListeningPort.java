@@ -95,7 +95,7 @@ final class ListeningPort {
                 if (!BindFailure.isInUse(notYet.getCause())) {
                     throw notYet;
                 }
-                LOG.debug("Once more: {}", notYet.getMessage());
+                LOG.debug("The port is still in use; retrying: {}", notYet.getMessage());
                 bootstrap
                         .config()
                         .group()

@@ -64,13 +64,13 @@ final class GraphiteExporter implements MetricsExporter {
                     send(text.of(server.metrics(), clock.wallMillis()));
                     fails = false;
                 } catch (ServerBusyException busy) {
-                    LOG.debug("No report this time: {}", busy.getMessage());
+                    LOG.debug("Skipping this metrics report: {}", busy.getMessage());
                 } catch (IOException | RuntimeException failure) {
                     tell(failure);
                 }
             }
         } catch (InterruptedException end) {
-            LOG.debug("Interrupted: no further report");
+            LOG.debug("Interrupted; stopping the metrics reports");
         }
     }
 
@@ -94,7 +94,7 @@ final class GraphiteExporter implements MetricsExporter {
     private void tell(Exception failure) {
         if (!fails && ended.getCount() > 0) {
             fails = true;
-            LOG.warn("Cannot send metrics to {}:{}; trying again: {}", place.host(), place.port(), failure.toString());
+            LOG.warn("Cannot send metrics to {}:{}; retrying: {}", place.host(), place.port(), failure.toString());
         }
     }
 

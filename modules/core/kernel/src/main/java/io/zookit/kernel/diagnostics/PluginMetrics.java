@@ -32,7 +32,7 @@ public final class PluginMetrics {
                             .add(number);
                 }
             } catch (Throwable broken) {
-                LOG.debug("{} is not told", measured.metric(), broken);
+                LOG.debug("Omitting metric {}: the plugin threw an exception", measured.metric(), broken);
             }
         }
         return now;

@@ -177,7 +177,7 @@ public final class ClientPort implements AutoCloseable {
             tell(text, settled ? "" : " until a retry succeeds", failure);
             return settled;
         } catch (IllegalStateException ended) {
-            LOG.debug("the server stopped before it could listen on {}", text);
+            LOG.debug("The server stopped before it could listen on {}", text);
             return true;
         }
     }

@@ -70,7 +70,7 @@ public final class ExtensionSupport {
         }
         if (lacking.isEmpty() && !before.isEmpty()) {
             LOG.info(
-                    "No member lacks the protocol extensions {} any longer; announcing the extensions to clients",
+                    "All connected members now support the protocol extensions {}; announcing the extensions to clients",
                     extensions.names());
         } else if (!lacking.equals(before)) {
             LOG.info(

@@ -101,7 +101,7 @@ public final class HeapMonitor implements TimedTask {
         } else if (used < limitBytes * RECOVERED_SHARE && nextWarningMillis != Long.MIN_VALUE) {
             nextWarningMillis = Long.MIN_VALUE;
             LOG.info(
-                    "The data is well below its limit again: {} of {} bytes of heap (limits.dataBytes)",
+                    "Data size is well below the limit again: {} of {} bytes of heap (limits.dataBytes)",
                     used,
                     limitBytes);
         }

@@ -49,7 +49,7 @@ public final class VoterBudgets {
                             Long.parseLong(values.getOrDefault(REGION, "0")));
                     all.add(new Budget(Long.parseLong(values.get(LIMIT)), layout));
                 } catch (NumberFormatException invalid) {
-                    LOG.warn("Server {} reports a data limit that is not a number; ignoring it", member.id());
+                    LOG.warn("Server {} reported an invalid data limit (limits.dataBytes); ignoring the value", member.id());
                 }
             }
         }
