@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  * never missed; intermediate values may be skipped.
  *
  * <p>The listener is called serially and in order. Only one read is in flight at a time, so a later read cannot
- * overtake one that needs several requests. Every read also starts on the client's callback thread, so its future
- * cannot complete before the callback is attached. Otherwise the listener could run on the thread that attaches the
- * callback.
+ * overtake one that needs several requests. Every read is started from the client's callback thread. This ensures that
+ * the listener always runs on that thread, even if the response arrives immediately.
  *
  * @param <T> the type of the value
  */

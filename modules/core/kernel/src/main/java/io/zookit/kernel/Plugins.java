@@ -178,7 +178,12 @@ public final class Plugins {
         }
         for (InstalledPlugin plugin : plugins.installed) {
             if (plugin.chosen()) {
-                LOG.info("Using plugin {} {}: {} in {}", plugin.kind().word(), plugin.id(), plugin.module(), plugin.place());
+                LOG.info(
+                        "Using plugin {} {}: {} in {}",
+                        plugin.kind().word(),
+                        plugin.id(),
+                        plugin.module(),
+                        plugin.place());
             }
         }
         return plugins;

@@ -10,14 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Limits the heap that znodes and sessions take, so that every voter has enough memory for them
- * ({@code limits.dataBytes}).
+ * Enforces the limit on the heap memory used by znodes and sessions ({@code limits.dataBytes}), so that no voter runs
+ * out of memory.
  *
- * <p>Above the limit, a write that adds data fails. Two reserves allow exceptions. One is for ephemeral and container
- * znodes, so that locks and elections keep working. The other is for sessions, so that an operator can always connect
- * and delete data. Such a znode or session is admitted if total usage is within the limit plus the reserves. It is also
- * admitted if its own category uses no more than its reserve, which matters when a server starts with data that already
- * exceeds the limit.
+ * <p>Above the limit, a write that adds data fails. Some additional memory is reserved for two kinds of write:
+ *
+ * <ul>
+ *   <li>creating ephemeral and container znodes, so that locks and elections keep working;
+ *   <li>creating sessions, so that an operator can always connect and delete data.
+ * </ul>
+ *
+ * <p>Such a write is accepted if total usage is within the limit plus the reserves. It is also accepted if all objects
+ * of its kind fit into their reserve, which matters when a server starts with data that already exceeds the limit.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

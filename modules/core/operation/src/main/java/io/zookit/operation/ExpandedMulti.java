@@ -18,10 +18,10 @@ import java.util.function.BiConsumer;
  * Converts a multi request that contains writes defined by protocol extensions into an ordinary multi transaction. It
  * also maps the transaction's results back to the operations of the request.
  *
- * <p>A standard operation becomes one operation in the transaction. An extension's write becomes any number of
- * operations, followed by a check of the root znode as an end marker. The client's server can therefore build the
- * response from the request and the logged transaction alone, and servers without the extension apply the transaction
- * like any other.
+ * <p>A standard operation becomes one operation in the transaction. An extension's write may become several operations,
+ * so a check of the root znode is appended to mark where they end. The client's server can therefore build the response
+ * from the request and the logged transaction alone, and servers without the extension apply the transaction like any
+ * other.
  */
 final class ExpandedMulti {
 

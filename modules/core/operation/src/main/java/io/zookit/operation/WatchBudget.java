@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The memory limits for watches.
  *
- * <p>A quarter of the total limit is reserved for connections with few watches, meaning those that use at most 1/512 of
- * the total limit. An attacker therefore needs 128 connections to exhaust the reserve, about twice the default
- * connection limit per address.
+ * <p>A quarter of the total limit is reserved for connections with few watches, so that heavy users cannot lock them
+ * out. A connection qualifies while it uses at most 1/512 of the total limit. Exhausting the reserve therefore takes
+ * 128 connections, about twice the default connection limit per address.
  *
  * @param connectionBytes the limit for one connection; 0 for no limit
  * @param totalBytes the limit for all connections together; 0 for no limit

@@ -332,7 +332,9 @@ public final class ZookitServer implements AutoCloseable {
      */
     private Optional<String> blamed(Throwable failure) {
         Plugins made = plugins;
-        return made == null ? Optional.empty() : made.blamedFor(failure).map(" because of a fault in the plugin "::concat);
+        return made == null
+                ? Optional.empty()
+                : made.blamedFor(failure).map(" because of a fault in the plugin "::concat);
     }
 
     /** Handles a fatal failure. The server acknowledges nothing further, and a new thread closes all components. */

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The committed data tree. Applying the same transactions in the same order yields the same tree and the same digest on
  * every server.
  *
- * <p>A transaction is never rejected here. If it cannot be applied as written, the log is being replayed onto a tree
- * that already contains some of its effects, as happens with a fuzzy snapshot from Apache ZooKeeper. In that case a
- * parent's cversion and pzxid only move forward, and the tree is correct once the replay is complete.
+ * <p>Transactions are validated before they are proposed, so this class never rejects one. However, recovery from a
+ * fuzzy Apache ZooKeeper snapshot replays transactions whose effects are already in the tree. Such a replay never
+ * decreases a parent's cversion or pzxid, and the tree is correct once the replay is complete.
  *
  * <p>Not thread-safe; only one thread at a time may use a tree.
  */

@@ -9,8 +9,8 @@ import java.util.Objects;
 
 /**
  * Takes a consistent snapshot of the tree in small steps, while transactions continue to be applied between the steps.
- * A znode that is about to be changed or deleted is captured first, preceded by its uncaptured ancestors. Znodes
- * created after the start of the walk are skipped.
+ * Before a znode is changed or deleted, its old state is copied to the snapshot (captured), after any ancestors that
+ * have not been captured yet. Znodes created after the start of the walk are skipped.
  *
  * <p>The walk visits the children of a znode in batches. For each level of the tree, a stack holds the non-leaf znodes
  * in the current batch. A mark on each znode records the walk's progress. Paths are {@link LinkedPath}s, so neither a

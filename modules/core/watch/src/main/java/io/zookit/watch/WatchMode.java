@@ -4,9 +4,8 @@ package io.zookit.watch;
  * The kind of watch that a watcher has on a path. A watcher can have all modes at the same path, and each is added and
  * removed independently.
  *
- * <p>The client protocol is defined in terms of two tables, one for data watches and one for child watches. This module
- * instead stores one set of watchers for each path and mode, and derives the two tables from those sets. After one-shot
- * watches fire, they can all be removed by dropping one set.
+ * <p>Apache ZooKeeper has separate tables for data watches and child watches. This module instead stores one set of
+ * watchers for each path and mode, so that all one-shot watches on a path can be removed at once after they fire.
  */
 enum WatchMode {
     /** A one-shot watch set by exists or getData. */

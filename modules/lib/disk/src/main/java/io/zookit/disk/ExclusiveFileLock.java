@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file lock that excludes both other processes and other callers within this process.
  *
- * <p>An operating system lock belongs to the process, which loses it when it closes <em>any</em> channel of the file. A
- * second attempt in the process that holds the lock must therefore not even open the file. To ensure this, each attempt
- * first locks a sibling file, the <em>claim</em>. The JVM keeps one table of all its file locks, keyed by file
- * identity, and rejects a second claim regardless of the path or the caller's class loader.
+ * <p>A process loses an operating system lock when it closes <em>any</em> channel of the locked file. A second caller
+ * in the same process must therefore be rejected before it opens that file. For this purpose each caller first locks an
+ * auxiliary file, the <em>claim</em>. The JVM rejects a second lock on the claim file, regardless of the path or the
+ * caller's class loader.
  *
- * <p>Closing the channel of a rejected claim releases the operating system's lock on the claim file. That is harmless,
- * because only the entry in the JVM's table matters. For the same reason the claim is a shared lock: excluding other
- * processes is the job of the main lock.
+ * <p>Only this check inside the JVM matters for the claim file. The claim is therefore a shared lock, and losing its
+ * operating system lock is harmless. The main lock excludes other processes.
  *
  * @param lock the main lock; it must stay referenced, because the JVM's table drops garbage-collected locks
  * @param claim the lock on the claim file, which must also stay referenced

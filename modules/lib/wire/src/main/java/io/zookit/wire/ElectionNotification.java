@@ -4,17 +4,18 @@ import io.zookit.model.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A vote in the election protocol; the payload of one frame.
+ * A vote that one server sends to another during leader election (a notification in ZooKeeper's FastLeaderElection).
  *
- * <p>Byte arrays are shared rather than copied, and must not be modified.
+ * <p>The {@code config} array is not copied and must not be modified.
  *
  * @param state the sender's role
- * @param leader the server that the sender votes for or follows, or {@link Long#MIN_VALUE} for none
- * @param zxid that server's last zxid when the vote was cast
+ * @param leader the id of the candidate that the sender votes for or follows, or {@link Long#MIN_VALUE} for none
+ * @param zxid the candidate's last zxid when the vote was cast
  * @param round the sender's election round, also called the logical clock or election epoch
- * @param peerEpoch that server's current epoch
- * @param version the message format: 0 or {@link #WITHOUT_VERSION} before ZooKeeper 3.4.6, 1 without a configuration, 2
- *     with one
+ * @param peerEpoch the candidate's current epoch
+ * @param version the message format. Version 2 includes {@code config}, and version 1 does not. Servers before
+ *     ZooKeeper 3.4.6 send no version, which is represented as 0, or as {@link #WITHOUT_VERSION} if they also omit
+ *     {@code peerEpoch}.
  * @param config the sender's ensemble configuration as UTF-8 text; {@code null} before version 2
  */
 public record ElectionNotification(

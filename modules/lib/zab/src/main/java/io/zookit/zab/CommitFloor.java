@@ -4,9 +4,8 @@ import io.zookit.model.Zxid;
 
 /**
  * Ensures that a server never discards a transaction that it knows to be committed. The <em>commit floor</em> is the
- * highest zxid known to be committed. A leader may truncate this server's log above the floor, because those
- * transactions may never have been committed. If a leader's history ends below the floor, that leader lacks committed
- * data, and this server rejects it even if a quorum elected it.
+ * highest zxid known to be committed. A leader may truncate this server's log only above that zxid. If a leader's log
+ * ends below it, the leader lacks committed data, and this server refuses to follow it even though a quorum elected it.
  *
  * <p>Zab guarantees that no leader's history ends below the floor unless a majority of the voters has lost its data. In
  * that case an empty server may become the leader, and the floor prevents it from erasing the data on the remaining
@@ -132,9 +131,7 @@ final class CommitFloor {
 
     /** Reports a leader whose zxids are above the floor but whose history contains no data. */
     void meetsEmpty(long leader) {
-        say(
-                leader,
-                "server " + leader + " is the leader but has no data, while this server has committed data");
+        say(leader, "server " + leader + " is the leader but has no data, while this server has committed data");
     }
 
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */

@@ -5,14 +5,15 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 
 /**
- * Decides when a server may discard its transaction history: only if the history contains no client writes and
- * conflicts with another server's history. This is the only exception to the rule that committed transactions are never
- * discarded ({@link CommitFloor}). It is needed because empty servers that start first can elect a leader and commit
- * session transactions, which would otherwise lock out the server that has the real data.
+ * Decides whether a server may discard its transaction log. This is allowed only if the log contains no client writes
+ * and conflicts with another server's log.
  *
- * <p>No client write is lost. The discarding server has neither logged nor acknowledged a write, so every quorum that
- * has committed a write still holds it. The server keeps its epochs and is then treated like any server that has lost
- * its data. Its sessions expire.
+ * <p>Normally a committed transaction is never discarded ({@link CommitFloor}). The exception is needed when empty
+ * servers start before the server that has the real data. The empty servers can elect a leader and commit session
+ * transactions, and the server with the real data could then never join them.
+ *
+ * <p>No client write is lost, because the discarding server has neither logged nor acknowledged one. The server keeps
+ * its epochs and is then treated like any server that has lost its data. Its sessions expire.
  */
 final class EmptyHistoryRule {
     private final Core core;

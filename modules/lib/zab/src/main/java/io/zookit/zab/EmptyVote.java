@@ -2,8 +2,8 @@ package io.zookit.zab;
 
 /**
  * Determines whether a server without data votes in leader elections. A new ensemble needs the votes of such servers.
- * However, a server that has lost its data could help to elect a leader that is behind, and the transactions that
- * neither server has would be lost.
+ * However, a server that has lost its data could help to elect a leader that lacks the latest committed transactions,
+ * which would then be lost.
  *
  * <p>A server that a leader has fully synchronized votes normally. If synchronization was incomplete, {@link Unsynced}
  * determines whether it votes.

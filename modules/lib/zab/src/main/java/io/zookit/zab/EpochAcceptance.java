@@ -6,19 +6,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Collects the ACKEPOCH messages of the discovery phase, and decides whether the leader may start the new epoch with
- * its own history. The leader needs acknowledgements from a quorum in which no server has a newer history than its own.
- * While a reconfiguration is pending, it needs such a quorum in both the current and the proposed membership.
+ * Collects the ACKEPOCH messages of Zab's discovery phase, and decides whether the leader may start the new epoch. The
+ * leader needs acknowledgements from a quorum in which no server has a newer transaction history than the leader. While
+ * a reconfiguration is pending, it needs such a quorum in both the current and the proposed membership.
  *
- * <p>There is one exception. A newer history is ignored if its server is a voter only in the proposed membership and
- * the reconfiguration cannot have been committed. A commit is ruled out when so many servers lack the reconfiguration
- * that the remaining servers cannot form a quorum. By accepting the new epoch, the servers that lack it promise never
- * to acknowledge it to an earlier leader. The proposed membership has then never committed anything on its own, and
- * every committed transaction is in the histories of a quorum of the current membership.
+ * <p>As an exception, a server's newer history is ignored if both of these conditions hold:
  *
- * <p>Without this exception, an ensemble in which such a voter is ahead would never elect a leader: the voter is needed
- * for a quorum, no other server is as up to date, and the members that have not received the reconfiguration cannot
- * vote for it.
+ * <ul>
+ *   <li>The server is a voter only in the proposed membership.
+ *   <li>The reconfiguration cannot have been committed, because so many servers lack it that the others cannot form a
+ *       quorum. By accepting the new epoch, those servers have promised not to acknowledge it later.
+ * </ul>
+ *
+ * <p>The exception is safe: without the reconfiguration, every committed transaction was acknowledged by a quorum of
+ * the current membership. It is also necessary: the new voter may be needed for a quorum, but cannot become the leader
+ * itself, because members that have not received the reconfiguration cannot vote for it.
  */
 final class EpochAcceptance {
     private final Core core;

@@ -8,8 +8,8 @@ import java.util.List;
  * Describes which zxids a server's log contains, without holding the transactions themselves. The zxids within an epoch
  * are consecutive, so only the last zxid of each epoch is recorded.
  *
- * @param afterZxid the start of the log: every later transaction up to {@code lastZxid} can be read, and the state at
- *     this zxid is part of the history. It is the zxid of a snapshot, that of the oldest record, or 0
+ * @param afterZxid the zxid after which all transactions up to {@code lastZxid} can be read from the log. It is the
+ *     zxid of a snapshot or of the oldest log record, or 0
  * @param lastZxid the last transaction in the log or the snapshot, or 0 if there is none
  * @param epochEnds the last zxid of each epoch that has transactions in the log, in ascending order; the last element
  *     equals {@code lastZxid}

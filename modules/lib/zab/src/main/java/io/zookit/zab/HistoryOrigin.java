@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the <em>origin</em> of a transaction history, a hash that distinguishes histories that started
- * independently. Zxids cannot distinguish them, because every history starts with the same low epochs. Their first
- * transactions do differ, because a transaction header contains a session id and a time, so the origin is the hash of
- * that first header. All servers with the same history compute the same origin without any coordination.
+ * Computes the <em>origin</em> of a transaction history: a hash of its first transaction header, which serves as a
+ * cluster id. Servers compare origins to detect that their data comes from different ensembles. Zxids are not enough
+ * for that, because every ensemble starts with the same zxids. The first header is unique, because it contains a
+ * session id and a timestamp.
  *
  * <p>A server with committed data appends the origin to the member list in its votes, as a comment that servers without
  * this extension ignore. A server that does not know its origin still sends the comment, with {@link #UNKNOWN}, because

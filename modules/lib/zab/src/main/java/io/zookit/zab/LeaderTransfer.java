@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *       before the transfer was requested. Writes continue meanwhile. If the target is too slow, the transfer is
  *       abandoned.
  *   <li>The leader stops proposing, and waits until its whole history is committed and durable on the target. From this
- *       point the leader must step down, because the local server has already assigned zxids to writes that will not be
+ *       point the transfer cannot be canceled, because new writes have already been assigned zxids but will not be
  *       proposed. The server retries those writes under the next leader.
  *   <li>The leader announces the target to its learners and steps down. All of them vote for the target, and none has a
  *       newer history.

@@ -362,7 +362,8 @@ abstract class LearnerRole extends ActiveRole {
             refuse("LEADERINFO arrived twice");
         } else if (info.epoch() < core.epochs.accepted()) {
             core.floor.meetsEpoch(leader, info.epoch());
-            refuse("the leader's epoch " + info.epoch() + " is older than the accepted epoch " + core.epochs.accepted());
+            refuse("the leader's epoch " + info.epoch() + " is older than the accepted epoch "
+                    + core.epochs.accepted());
         } else {
             step = Step.CHOSEN;
             epoch = info.epoch();

@@ -14,8 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's reconfiguration request (opcode 16). It is either incremental, with joining and leaving servers, which
- * requires majority quorums, or it lists the complete new membership. Immutable.
+ * A client's reconfiguration request (opcode 16). The request either lists joining and leaving servers (an incremental
+ * change) or specifies the complete new membership. An ensemble with hierarchical quorums supports only the second
+ * form. Immutable.
  *
  * @param joining the servers to add or change, as comma-separated {@code server.N=…} entries; {@code null} or empty for
  *     none
@@ -64,12 +65,14 @@ public record MembershipChange(
         Membership proposed = standing.proposed();
         if (proposed != null && proposed.version() != now.version()) {
             return refused(
-                    ErrorCode.RECONFIG_IN_PROGRESS, "the change of " + Zxid.text(proposed.version()) + " is in progress");
+                    ErrorCode.RECONFIG_IN_PROGRESS,
+                    "the change of " + Zxid.text(proposed.version()) + " is in progress");
         }
         if (fromVersion != -1 && fromVersion != now.version()) {
             return refused(
                     ErrorCode.BAD_VERSION,
-                    "the version is " + Zxid.text(now.version()) + ", but the request requires " + Zxid.text(fromVersion));
+                    "the version is " + Zxid.text(now.version()) + ", but the request requires "
+                            + Zxid.text(fromVersion));
         }
         Membership next;
         try {
@@ -79,7 +82,9 @@ public record MembershipChange(
         }
         int voters = next.voters().size();
         if (voters < votersMin) {
-            return refused(ErrorCode.BAD_ARGUMENTS, "the new membership has " + voters + " voters; the minimum is " + votersMin);
+            return refused(
+                    ErrorCode.BAD_ARGUMENTS,
+                    "the new membership has " + voters + " voters; the minimum is " + votersMin);
         }
         if (!next.quorum().contains(standing.synced())) {
             return refused(
@@ -114,8 +119,8 @@ public record MembershipChange(
         for (String line : parts(joining)) {
             Member member = MembershipText.member(line);
             if (member.client().isEmpty() && member.secureClient().isEmpty()) {
-                throw new MembershipFormatException(
-                        "\"" + line + "\" names no client port; a joining server needs a quorum, an election and a client port");
+                throw new MembershipFormatException("\"" + line
+                        + "\" names no client port; a joining server needs a quorum, an election and a client port");
             }
             members.put(member.id(), member);
         }

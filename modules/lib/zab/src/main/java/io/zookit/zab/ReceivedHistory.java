@@ -48,7 +48,8 @@ final class ReceivedHistory {
         begun = true;
         committedZxid = zxid;
         if (core.floor.forbids(leader, zxid)) {
-            return "the leader requests a truncation that would remove " + Zxid.text(core.floor.zxid()) + ", which is committed";
+            return "the leader requests a truncation that would remove " + Zxid.text(core.floor.zxid())
+                    + ", which is committed";
         }
         if (zxid > core.log.lastZxid()) {
             return "the leader requests a truncation after " + Zxid.text(zxid) + ", but the log ends with "

@@ -3,14 +3,14 @@ package io.zookit.zab;
 /**
  * The persistent state that a server loads at startup.
  *
- * @param acceptedEpoch the latest epoch that it has promised to a leader, or 0
- * @param currentEpoch the latest epoch that it has taken part in, or 0. It may lag behind the log after a crash, or be
- *     unwritten before the first start in an ensemble. The server then raises it to the epoch of the last logged
- *     transaction. That is safe, because a log with a transaction of an epoch also has that epoch's whole initial
- *     history
- * @param history the range of its log
+ * @param acceptedEpoch the latest epoch that the server has accepted from a leader, or 0
+ * @param currentEpoch the latest epoch in which the server has synchronized with a leader, or 0. It may lag behind the
+ *     log after a crash, or be unwritten before the first start in an ensemble. The server then raises it to the epoch
+ *     of the last logged transaction. That is safe, because a log with a transaction of an epoch also has that epoch's
+ *     whole initial history
+ * @param history the range of zxids in the log
  * @param emptyVote whether the server votes if it has no data
- * @param unsynced the sync mark last saved by {@link ZabEffects#saveUnsynced}
+ * @param unsynced whether synchronization was incomplete, as last saved by {@link ZabEffects#saveUnsynced}
  * @param committedZxid the zxid up to which the history is known to be committed: the value last saved by
  *     {@link ZabEffects#saveCommitted}, or the zxid of the newest snapshot if that is higher; {@link #UNMARKED} if
  *     neither was ever saved

@@ -3,30 +3,26 @@ package io.zookit.zab;
 import io.zookit.model.Check;
 
 /**
- * A durable marker that this server has not yet been fully synchronized by a leader. It is saved before any data of a
- * synchronization is stored, and removed when the synchronization completes. A partially transferred history cannot be
- * distinguished from a complete one, so a server that restarts during synchronization relies on the marker. The marker
- * has two values.
- *
- * <p>{@link Unsynced#YES}: the server may have lost data, so its vote may report fewer transactions than it once
- * acknowledged. The server is treated as down until it receives UPTODATE from a leader that a quorum has accepted.
- *
- * <p>{@link Unsynced#PART}: the server has lost nothing, but has only part of the data. It had joined an epoch with an
- * empty log, which is normal in a new ensemble, and a leader then started to send it committed transactions. Such a
- * server is not a candidate and does not vote for a server without data.
+ * A durable marker which records that this server has not yet been fully synchronized by a leader. The marker is saved
+ * before synchronization stores any data, and removed when synchronization completes. Without it, a server that
+ * restarts during synchronization could not tell that its data is incomplete. The marker has two values:
  *
  * <ul>
- *   <li>Safety: if most voters lose their data and find each other before they find the server that still has it, they
- *       are indistinguishable from new servers. Without the marker they could form a quorum with partial copies of that
- *       data, and the part not yet transferred would be lost.
- *   <li>Liveness: unless a majority has lost data, the marker never prevents an election. A committed transaction was
- *       acknowledged by a quorum, so every quorum contains a server that acknowledged it. That server is not marked:
- *       only a server with an empty log gets the marker, and it removes the marker before its ACK of NEWLEADER, which
- *       precedes all its other acknowledgements. The marked servers vote for that server without waiting for others.
- *   <li>In discovery a marked server counts toward the quorum but reports current epoch 0. The server has acknowledged
- *       none of its history, and epoch 0 ensures that the leader never steps down because that history appears newer
- *       than its own.
+ *   <li>{@link Unsynced#YES}: the server may have lost transactions that it once acknowledged, so its vote is
+ *       unreliable. The server is treated as down until it receives UPTODATE from a leader that a quorum has accepted.
+ *   <li>{@link Unsynced#PART}: the server has lost nothing, but started with an empty log and has received only part of
+ *       the leader's data. The server cannot become the leader and does not vote for a server without data.
  * </ul>
+ *
+ * <p><b>Safety.</b> Suppose that most voters lose their data and restart while the one server with data is unreachable.
+ * Without the marker, they could elect a leader that has only a partial copy of the data, and the rest would be lost.
+ *
+ * <p><b>Liveness.</b> The marker prevents an election only if a majority has lost data. Otherwise every quorum contains
+ * a server that acknowledged the last committed transaction, and the marked servers can vote for it. That server is not
+ * marked, because a server removes its marker before it acknowledges anything.
+ *
+ * <p>In the discovery phase, a marked server counts toward the quorum but reports current epoch 0. The leader therefore
+ * never steps down because a partial history appears newer than its own.
  */
 final class SyncMark {
     private final ZabEffects effects;

@@ -5,10 +5,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Delays sync requests and session lease renewals on a leader until a quorum has confirmed that this server is still
- * the leader. A follower confirms this by responding to a ping that was sent after the request arrived. Responses from
- * a quorum prove that no later epoch had started at that time. One round of pings covers all requests that arrived
- * before the round began.
+ * Prevents a replaced leader from completing sync requests and session lease renewals. Both are delayed until a quorum
+ * has confirmed that this server is still the leader. A follower confirms this by responding to a ping that was sent
+ * after the request arrived. Responses from a quorum prove that no later epoch had started at that time. One round of
+ * pings covers all requests that arrived before the round began.
  *
  * <p>A sync also waits until everything proposed before it is committed. A lease renewal, which extends a server's
  * permission to serve its sessions, does not wait for commits, so a slow disk cannot cause leases to expire.

@@ -85,7 +85,8 @@ final class Synchronization {
     private void tooLong(Learner learner) {
         if (broadcast.hasBegun()) {
             withoutLog.add(learner.serverId());
-            learners.drop(learner, "is too far behind to synchronize from the log; it gets a snapshot when it reconnects");
+            learners.drop(
+                    learner, "is too far behind to synchronize from the log; it gets a snapshot when it reconnects");
         }
     }
 
@@ -103,7 +104,9 @@ final class Synchronization {
             learner.stream(through);
             core.effects.sendLog(learner.link(), zxid, through);
         } else {
-            learners.drop(learner, "needs what follows zxid " + Zxid.text(zxid) + ", but those transactions are no longer in the log");
+            learners.drop(
+                    learner,
+                    "needs what follows zxid " + Zxid.text(zxid) + ", but those transactions are no longer in the log");
         }
     }
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * the holder processes those packets instead. The loop also has a dedicated thread, for timers and for events from
  * threads that cannot run a cycle.
  *
- * <p>The event queue needs no limit, because each producer has one. Reader threads need permits, the request pipeline
- * has its own flow control, and all other events are completions of work that the loop has requested.
+ * <p>The event queue is unbounded, because each source of events is already limited. Reader threads need permits, the
+ * request pipeline has its own flow control, and all other events are completions of work that the loop has requested.
  */
 final class EventLoop {
     /** The maximum number of events per cycle, which limits the output waiting to be written. */

@@ -9,12 +9,13 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
- * Finds the newest gap in the log. Apache ZooKeeper leaves a gap when it receives a snapshot from its leader: it keeps
- * its older files and may even continue in the same file.
+ * Finds the newest gap in the transaction log. Apache ZooKeeper leaves a gap when it receives a snapshot from its
+ * leader: it keeps its older log files and may even continue to write to the same file.
  *
- * <p>Missing transactions within an epoch show as a jump in the zxids, but missing transactions at the end of an epoch
- * do not. An epoch change therefore counts as a gap unless this plugin wrote the transactions on both sides of it. It
- * must have written them to the same file, or recorded in {@link LogLinks} that the two files are consecutive.
+ * <p>A gap within an epoch is visible as a jump in the zxids. A gap at the end of an epoch is not, because the next
+ * epoch restarts the zxid counter. Every epoch change is therefore treated as a gap, unless this plugin wrote the
+ * transactions before and after it. In that case both are in the same file, or {@link LogLinks} records that their
+ * files are consecutive.
  */
 final class LogGaps {
     /** No older file is scanned after this many bytes. A server that is further behind should get a snapshot. */

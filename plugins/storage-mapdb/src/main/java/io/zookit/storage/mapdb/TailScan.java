@@ -8,8 +8,8 @@ import java.util.Arrays;
  * reached the disk before a power failure; for example, its start may be zero while its end is present.
  *
  * @param nonZeroEnd the offset after the last non-zero byte, or the start of the scan if all bytes are zero
- * @param witnessOffset the offset of a valid frame which proves that data beyond the start of the scan was synced, or
- *     -1 if there is none
+ * @param witnessOffset the offset of a later valid frame whose header shows that the invalid data had been synced,
+ *     which indicates corruption rather than a torn write; -1 if there is no such frame
  */
 record TailScan(long nonZeroEnd, long witnessOffset) {
     private static final int CHUNK_BYTES = 256 * 1024;

@@ -32,7 +32,10 @@ public record IsolatedPages(String path, PluginPages pages, ContextLoader contex
             if (PATH.matcher(path).matches()) {
                 return Optional.of(new IsolatedPages(path, pages.get(), context));
             }
-            LOG.warn("Not serving the web pages of plugin {}: invalid URL path {}. The path must be a single segment, such as /console", name, path);
+            LOG.warn(
+                    "Not serving the web pages of plugin {}: invalid URL path {}. The path must be a single segment, such as /console",
+                    name,
+                    path);
         } catch (Throwable failure) {
             LOG.warn("Not serving the web pages of plugin {}: the plugin threw an exception", name, failure);
         }

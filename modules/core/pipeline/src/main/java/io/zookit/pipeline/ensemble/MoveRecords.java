@@ -5,10 +5,10 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 
 /**
- * Encodes the transaction that records a session's move to a new connection. A move is logged as an error transaction,
- * so Apache ZooKeeper and older Zookit versions replicate, store and replay it without effect. Its error is
- * SESSION_MOVED, or SESSION_EXPIRED if the session has ended. Its cxid is a negative token that identifies the connect
- * request; clients number their requests with positive values.
+ * Encodes the transaction that is logged when a client reconnects and its session moves to the new connection. A move
+ * is logged as an error transaction, so Apache ZooKeeper and older Zookit versions replicate, store and replay it
+ * without effect. Its error is SESSION_MOVED, or SESSION_EXPIRED if the session has ended. Its cxid is a negative token
+ * that identifies the connect request; clients number their requests with positive values.
  *
  * <pre>
  *   token:  1 | server byte (8 bits) | 0 | counter (22 bits)

@@ -3,13 +3,14 @@ package io.zookit.pipeline.limits;
 import io.zookit.tree.HeapLayout;
 
 /**
- * The heap of this server and the part of it that data may take.
+ * The memory limits that are derived from the size of this server's Java heap.
  *
- * @param heapBytes the maximum heap size, or 0 if no limit depends on it
- * @param compressedReferences see {@link HeapLayout}
- * @param regionBytes see {@link HeapLayout}
- * @param dataBytes the heap for znodes and sessions, or 0 for no limit ({@code limits.dataBytes})
- * @param scalesResponses whether the limit for unread responses shrinks as the heap fills, which it does unless it is configured
+ * @param heapBytes the maximum heap size in bytes, or 0 if no limit depends on it
+ * @param compressedReferences whether the JVM uses compressed object references; used to estimate the size of the data
+ * @param regionBytes the region size of the garbage collector, or 0 if it has no regions; used for the same estimate
+ * @param dataBytes the maximum memory for znodes and sessions, or 0 for no limit ({@code limits.dataBytes})
+ * @param scalesResponses whether the memory limit for responses that clients have not yet read shrinks as the heap
+ *     fills; {@code false} if that limit is configured explicitly
  */
 public record HeapBudget(
         long heapBytes, boolean compressedReferences, long regionBytes, long dataBytes, boolean scalesResponses) {

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The producer side of the log ring. That ring buffer carries transactions to the log thread and has one producer
- * thread at a time.
+ * Queues transactions for the log thread in a Disruptor ring buffer, the <em>log ring</em>. Only one thread at a time
+ * may add to the queue.
  *
- * <p>A standalone server stages records as it proposes them and publishes them together at the end of the cycle. The
- * log thread is then woken once and sees one batch. Claiming the slots earlier would wake it needlessly and make it
- * spin until they are published.
+ * <p>A standalone server collects the transactions that it proposes in one processing cycle and publishes them
+ * together, so that the log thread is woken once per batch. Claiming the slots earlier would make the log thread spin
+ * until they are published.
  *
  * <p>In an ensemble, the consensus publishes records one by one as they arrive from its peers, and wakes the log thread
  * at the end of its cycle.

@@ -49,7 +49,9 @@ public final class VoterBudgets {
                             Long.parseLong(values.getOrDefault(REGION, "0")));
                     all.add(new Budget(Long.parseLong(values.get(LIMIT)), layout));
                 } catch (NumberFormatException invalid) {
-                    LOG.warn("Server {} reported an invalid data limit (limits.dataBytes); ignoring the value", member.id());
+                    LOG.warn(
+                            "Server {} reported an invalid data limit (limits.dataBytes); ignoring the value",
+                            member.id());
                 }
             }
         }

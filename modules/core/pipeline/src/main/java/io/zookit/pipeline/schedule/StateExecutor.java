@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A serial executor for the replicated state that runs on the caller's thread. A thread that submits work becomes the
- * <em>state thread</em> if no other thread has that role; otherwise the current state thread picks up the work. The
- * state thread runs one or more cycles before it gives up the role.
+ * Serializes access to the replicated state (tree, sessions and watches) without a dedicated thread. A thread that
+ * submits work runs that work itself and is called the <em>state thread</em> while it does. If another thread is
+ * already the state thread, that thread runs the work instead. One pass through all pending work is a <em>cycle</em>.
  *
  * <p>A dedicated state thread would have to be woken for each isolated request. Avoiding that hand-off reduces the CPU
  * time of a get with one request in flight from 17 us to between 6 and 7 us, and that of a set from 46 us to between 34

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles local sessions, which exist on one server only. They are created and closed without a transaction, this
- * server tracks their timeouts, and they end with the role in which they were created. Their clients write like any
- * others, but creating an ephemeral znode either upgrades the session to a global one or fails.
+ * server tracks their timeouts, and they end when this server's role changes. Their clients write like any others, but
+ * creating an ephemeral znode either upgrades the session to a global one or fails.
  *
  * <pre>
  *   open ──► local ──── upgrade ────► upgrading ──── createSession applied ────► global, in ReplicaState.sessions
@@ -35,8 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>A client that reconnects during an upgrade waits here until createSession is applied. The leader may not have
  * received the session yet and would report it as expired.
  *
- * <p>Local sessions end with the role, as they do in Apache ZooKeeper. Clients could not rely on a session that
- * survives an election on only some members of a mixed ensemble.
+ * <p>Apache ZooKeeper also ends local sessions at every election, so all members of a mixed ensemble behave alike.
  *
  * <p>A leader treats an unknown session as a learner's local session unless its id contains the leader's own server id.
  * While local sessions are enabled, a write of an expired session may therefore still be executed, unless it creates an

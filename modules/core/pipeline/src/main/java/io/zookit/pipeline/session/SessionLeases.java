@@ -22,15 +22,17 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Prevents an ensemble member from responding to a client whose session may be about to expire. Clients take a response
- * as proof that their session will live for another two thirds of its timeout T, and lock holders rely on that.
+ * Prevents a server from responding to a client whose session may be about to expire. A client treats a response as
+ * proof that its session will stay alive for another two thirds of the session timeout, and lock holders rely on that.
  *
- * <p>A <em>renewal</em> for activity at time S restarts the session's timeout at the leader, and completes when a
- * quorum has confirmed that leader. The session then cannot expire before S + T: this leader counts from S or later,
- * and every later leader starts after S and grants the full timeout. Opening or moving a session also counts as a
- * renewal, because a quorum commits the transaction. A request received before S + T/3 can therefore be processed at
- * once. A later one waits in {@link DeferredRequests} for the next renewal. A member that is partitioned, or a leader
- * that has been replaced, completes no renewal and stops responding.
+ * <p>The server may respond only while it holds a <em>lease</em> for the session. To renew the lease, the server
+ * reports the session's activity to the leader. The leader restarts the session's timeout, and confirms the renewal
+ * once a quorum has confirmed its leadership. Committing the creation or move of a session also renews the lease.
+ *
+ * <p>The lease lasts for one third of the timeout, counted from the reported activity. The session cannot expire during
+ * the full timeout, even after an election, because a new leader restarts all timeouts. A request that arrives after
+ * the lease has ended waits in {@link DeferredRequests} for the next renewal. A partitioned server or a replaced leader
+ * cannot renew its leases, and so stops responding.
  *
  * <p>Renewals are sent in batches while a client is active, so its requests do not wait. Only the first request after
  * an idle period has to wait, and that request is usually a ping.

@@ -16,23 +16,28 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Moves a session to a new connection by a transaction ({@link MoveRecords}). The connect response is sent when this
- * member applies the move. Guarantee: <em>a request from an earlier connection executes before the move or never.</em>
+ * Transfers a session to a new connection when its client reconnects. The transfer, called a <em>move</em>, is logged
+ * as a transaction ({@link MoveRecords}), and the client receives its connect response once this server has applied
+ * that transaction. This guarantees that a request from an old connection executes either before the move or not at
+ * all.
  *
- * <p><b>Within an epoch.</b> When the leader proposes the move, it makes the requesting member's link (its connection
- * to the leader) the session's owner, and rejects the session's requests from all other links. The requesting member
- * has already disconnected its own earlier connections, and its link is FIFO, so their requests are ahead of the move.
- * Because transactions are applied in order, the new connection sees the result of every such request.
+ * <p><b>While the leader stays the same:</b>
  *
- * <p><b>Across an election.</b> A member that applies a move which it did not request disconnects the session's
- * connection. A member serves in a new epoch only after it has applied every transaction of the earlier epochs. A
- * connection that is still attached at that point was therefore established by the session's last committed move, or by
- * its creation. The ensemble has at most one such connection. A move that was not committed has produced no connect
- * response. The member can therefore keep the connection and retry its undecided requests; later moves are covered by
- * the previous paragraph.
+ * <ol>
+ *   <li>The server that the client reconnects to closes its own old connections of the session, and then requests the
+ *       move. Messages to the leader are delivered in order, so requests from those connections arrive before the move.
+ *   <li>When the leader proposes the move, it records that server as the session's owner. From then on it rejects the
+ *       session's requests from all other servers.
+ *   <li>When the other servers apply the move, they close their connections of the session.
+ * </ol>
  *
- * <p>This holds only if every leader since the connection was attached has logged its moves. {@code RoleTransitions} closes
- * all connections otherwise.
+ * <p><b>After a leader election,</b> a server can keep its client connections and retry their pending requests. Before
+ * it serves again, it applies all transactions of earlier epochs, including any move that closes an old connection. A
+ * move that was never committed does not matter, because its client received no connect response. Each session is thus
+ * left with at most one connection in the ensemble.
+ *
+ * <p>Keeping a connection is safe only if every leader during its lifetime has logged moves. Otherwise
+ * {@code RoleTransitions} closes all connections.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

@@ -3,9 +3,10 @@ package io.zookit.pipeline.snapshot;
 import io.zookit.wire.LoggedTxn;
 
 /**
- * Compares the tree digest after each transaction with the digest that a leader or the log recorded. Once two trees
- * diverge, all later digests differ too, so only the first mismatch is reported. If the tree may differ initially, for
- * example because a fuzzy snapshot already contains later changes, mismatches are reported only after the first match.
+ * Detects data divergence by comparing the tree digest after each transaction with the digest that the leader recorded
+ * in that transaction. Once two trees diverge, all later digests differ too, so only the first mismatch is reported. If
+ * the tree may differ initially, for example because a fuzzy snapshot already contains later changes, mismatches are
+ * reported only after the first match.
  *
  * <p>Not thread-safe; used only by the thread that modifies the tree.
  */

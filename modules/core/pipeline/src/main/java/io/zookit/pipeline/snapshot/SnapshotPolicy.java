@@ -1,10 +1,9 @@
 package io.zookit.pipeline.snapshot;
 
 /**
- * Determines when a snapshot is due. A snapshot writes all data in order to shorten log replay, so it pays off once the
- * log is larger than the data. If {@code outgrowsData} is set, a snapshot waits until the log is twice the size of the
- * data. Snapshots then write half as many bytes as the log does, and a restart replays a log of at most twice the
- * snapshot's size.
+ * Determines when a snapshot is due. Writing a snapshot is worthwhile only when the transaction log has grown larger
+ * than the data. If {@code outgrowsData} is set, a snapshot is therefore postponed until the log is twice the size of
+ * the data. This limits both the extra disk writes and the amount of log that a restart must replay.
  *
  * @param transactions the number of transactions between snapshots. The actual threshold is chosen at random
  *     between half of this value and the full value, so that ensemble members do not all write at once.
