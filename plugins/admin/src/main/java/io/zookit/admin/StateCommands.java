@@ -37,7 +37,10 @@ final class StateCommands {
     private static final Command RESTORE = new Command("restore", List.of("rest"));
     private static final Command SHED = new Command("shed_connections", List.of("shed"));
 
-    /** Not "Digest": ZooKeeper's scheme of that name is unrelated to HTTP's, and clients would attempt the wrong one. */
+    /**
+     * The scheme is not named "Digest": ZooKeeper's digest scheme is unrelated to HTTP's, and clients would attempt the
+     * wrong one.
+     */
     static final String CHALLENGE = "ZooKeeper realm=\"admin\"";
     /** One path, value or ACL of an upload may take this fraction of the heap. A corrupt length cannot allocate more. */
     private static final int VALUE_HEAP_DIVISOR = 16;

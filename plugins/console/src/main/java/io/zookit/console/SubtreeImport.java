@@ -30,7 +30,7 @@ final class SubtreeImport {
     /** The type in the first header of a multi response if the multi has failed. */
     private static final int MULTI_FAILED = -1;
 
-    /** What a request does with its part. */
+    /** The action that a request performs on its part of the import. */
     enum Step {
         /** Changes nothing. */
         COMPARE,

@@ -77,8 +77,8 @@ public final class Configuration implements AutoCloseable {
                 if (writes == 0 || (writes == 1 && !Arrays.equals(now.bytes(), wanted))) {
                     continue;
                 }
-                // Another client may have written the same bytes, as when both increment a counter. Who wrote them
-                // is irrelevant only if applying the change once more has no effect.
+                // Another client may have written the same bytes, as when both increment a counter. The value can be
+                // accepted regardless of its writer only if applying the change again has no effect.
                 if (writes == 1 && Arrays.equals(change.apply(now.bytes()), wanted)) {
                     return version + 1;
                 }

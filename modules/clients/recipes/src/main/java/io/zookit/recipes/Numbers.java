@@ -4,7 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 
-/** A sequence generator. It returns unique numbers and stores only one znode, whose data version is the counter. */
+/** A distributed generator of unique sequence numbers. It uses the data version of a single znode as its counter. */
 public final class Numbers {
     private Numbers() {}
 

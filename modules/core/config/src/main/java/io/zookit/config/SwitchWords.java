@@ -82,7 +82,7 @@ public enum SwitchWords {
     /** Returns the boolean value of a text, or empty if the text must fail startup. */
     abstract Optional<Boolean> meaningOf(String text);
 
-    /** Returns whether a text is one of the expected values, so that it means what it appears to mean. */
+    /** Returns whether a text is one of the recognized boolean values. */
     boolean has(String text) {
         return anyCase ? text.equalsIgnoreCase(on) || text.equalsIgnoreCase(off) : text.equals(on) || text.equals(off);
     }

@@ -7,7 +7,7 @@ package io.zookit.config;
  * @param min the minimum of a number
  * @param max the maximum of a number
  * @param unit the unit of a number, or a description of a text value; may be empty
- * @param words the syntax of a boolean
+ * @param words the accepted spellings of a boolean value
  * @param below the handling of a number that is below the minimum
  */
 public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords words, Below below) {

@@ -22,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The view of the server that a metrics exporter receives. Monitoring-only exporters get no management access. Other
- * exporters trigger a warning when they first use management access. Interface methods that this class does not
- * override keep their default implementations, so a management method added later is not exposed to exporters by
- * accident. Thread-safe.
+ * Restricts the view of the server that a metrics exporter receives. An exporter that declares itself monitoring-only
+ * cannot read or change znodes. Any other exporter can, but a deprecation warning is logged when it first does so.
+ * Thread-safe.
+ *
+ * <p>Methods that this class does not override keep the interface's default implementation, so a management method
+ * added later is not exposed to exporters by accident.
  */
 final class ExporterView implements WatchedServer {
     private static final Logger LOG = LoggerFactory.getLogger(ExporterView.class);

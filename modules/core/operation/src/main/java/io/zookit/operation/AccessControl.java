@@ -47,7 +47,7 @@ public final class AccessControl {
         return new AccessCheck(this, (limit, message) -> {});
     }
 
-    /** Returns whether an ACL allows everything to everyone, without a look at its entries. */
+    /** Returns whether an ACL allows everything to everyone, without inspecting its entries. */
     boolean isOpen(List<Acl> acl) {
         return acl == Acl.OPEN_UNSAFE || skip || acl.isEmpty();
     }

@@ -64,7 +64,7 @@ final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperati
         return calls.execute(() -> request.read().execute(new View(context, work, true), new ExtensionResponse(reply)));
     }
 
-    /** Runs a read without effects, and returns the size of what it writes. */
+    /** Runs a read without side effects, and returns the size of its response. */
     long measure(Read request, ReadContext context, ExtensionWork work) {
         ExtensionResponse response = new ExtensionResponse(null);
         calls.execute(() -> request.read().execute(new View(context, work, false), response));

@@ -5,7 +5,7 @@ import io.zookit.config.Config;
 import java.lang.management.ManagementFactory;
 
 /**
- * The heap of a JVM that runs a server, which determines how much data the server accepts.
+ * The properties of a server's Java heap, which determine how much data the server accepts.
  *
  * @param maxBytes the maximum heap size
  * @param compressedReferences whether a reference takes four bytes instead of eight

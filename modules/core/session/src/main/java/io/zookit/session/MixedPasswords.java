@@ -1,8 +1,8 @@
 package io.zookit.session;
 
 /**
- * Generates session passwords with one algorithm ({@code made}). It accepts passwords from both that algorithm and a
- * second one ({@code taken}).
+ * Generates session passwords with one algorithm ({@code made}), but also accepts passwords from a second algorithm
+ * ({@code taken}). This lets an ensemble change algorithms in a rolling restart without losing sessions.
  */
 record MixedPasswords(SessionPasswords made, SessionPasswords taken) implements SessionPasswords {
     @Override

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A batch of recent tree changes, serialized into one array. The array is reused after its changes are evicted. Storing
- * each change as an object would be costly: the objects would live for seconds, and under write load the garbage
- * collector would mostly be copying them.
+ * A batch of recent tree changes, serialized into one byte array that is reused after the changes are evicted. This
+ * avoids one object per change. Such objects would live for several seconds, and the garbage collector would spend much
+ * of its time copying them under write load.
  */
 final class ChangePage {
     /** The header of a change: the zxid, the kind, an index into {@link #acls}, and the length of the path. */

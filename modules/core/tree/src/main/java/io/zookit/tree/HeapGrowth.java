@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts how much a proposed change increases or decreases the tree's heap usage. Creating a znode adds exactly as
- * much as deleting it subtracts, so replacing a znode with one of the same size predicts no growth. An ACL that falls
- * out of use is not subtracted, because other proposals may still use it.
+ * much as deleting it subtracts, so replacing a znode with one of the same size predicts no growth. The memory of an
+ * ACL that is no longer referenced is not subtracted, because other proposals may still use it.
  */
 final class HeapGrowth {
     /** A child page that has just grown has 8 slots for 3 children. */

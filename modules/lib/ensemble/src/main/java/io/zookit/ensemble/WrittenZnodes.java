@@ -13,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects whether a server's stored data contains any client write (see {@link FirstWrite}). A snapshot reveals earlier
- * writes, because every write leaves a trace in the stat of its znode or, if the znode was deleted, in the stat of the
- * parent. Used as a snapshot sink, this class inspects a snapshot while forwarding it to another sink.
+ * Detects whether any client has ever written to a server's stored data (see {@link FirstWrite}). A snapshot is enough
+ * to determine this, because every write changes the stat of its znode, and a deletion changes the stat of the parent.
+ * This class inspects a snapshot while forwarding it to another sink.
  */
 final class WrittenZnodes implements SnapshotSink {
     private final @Nullable SnapshotSink next;

@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs past states of the znode tree from the snapshots and the log, and determines the zxids for which that is
- * possible. The log has a gap if the server received a snapshot from its leader or lost a file, so the available
- * history consists of one or more contiguous zxid ranges (spans).
+ * Reconstructs past states of the znode tree from the snapshots and the transaction log, and determines the zxids for
+ * which that is possible. These zxids form one or more contiguous ranges, called <em>spans</em>. There is more than one
+ * if the log has a gap, because the server received a snapshot from its leader or lost a file.
  */
 final class Timeline {
     /** The digest of a tree with only the built-in znodes. */
@@ -29,7 +29,7 @@ final class Timeline {
     /**
      * A range of zxids whose transactions are all in the log.
      *
-     * @param bases the zxids of the snapshots within it; 0 may stand for the empty tree
+     * @param bases the zxids of the snapshots within it; 0 may denote the empty tree
      */
     record Span(NavigableSet<Long> bases, long last) {
         long first() {
@@ -110,8 +110,8 @@ final class Timeline {
             if (run.last() <= last) {
                 continue;
             }
-            // The zxids do not show whether an epoch is complete. A snapshot between two epochs may hold what is
-            // missing.
+            // The zxids do not show whether an epoch is complete. A snapshot between two epochs may contain missing
+            // transactions.
             Long snapshot = stored.higher(last);
             boolean nextEpoch = Zxid.follows(run.first(), last)
                     && run.previous() <= last
@@ -162,7 +162,9 @@ final class Timeline {
         }
     }
 
-    /** No transaction lies between two spans without a gap, so the first one also serves the zxids in between. */
+    /**
+     * Returns the span for a zxid. If two adjacent spans have no gap, the zxids between them belong to the first span.
+     */
     private @Nullable Span spanOf(long zxid) {
         for (int i = spans.size() - 1; i >= 0; i--) {
             Span span = spans.get(i);
@@ -293,7 +295,7 @@ final class Timeline {
     long zxidOf(Moment moment) {
         long zxid = boundOf(moment);
         for (int i = 0; moment.isTime() && i < spans.size(); i++) {
-            // It is unknown when the state of the snapshot that begins a span came about.
+            // The time of the snapshot at the start of a span is unknown.
             long first = spans.get(i).first();
             boolean beforeSpan = first != 0
                     && zxid >= first

@@ -39,7 +39,7 @@ public final class Undelete {
     private static final String TEMPORARY_CHILD = "zookit-undelete-counter";
 
     /**
-     * What an undelete did or would do.
+     * The result of an undelete or of its dry run.
      *
      * @param paths the first of the created znodes
      */

@@ -23,8 +23,8 @@ final class ElectionMerge {
                 .toList();
         List<Election> merged = new ArrayList<>();
         if (!hasLeader) {
-            // The latest record marks the loss of the quorum; an earlier one is that of a member that was cut off
-            // before.
+            // The latest record marks the loss of the quorum; earlier records come from members that were partitioned
+            // before that.
             all.stream()
                     .filter(election -> election.result() == null)
                     .max(Comparator.comparingLong(Election::startMillis))

@@ -43,7 +43,7 @@ public record Endpoint(String host, int port) {
         return all.stream().distinct().toList();
     }
 
-    /** Returns whether the host stands for all interfaces. */
+    /** Returns whether the host is a wildcard address. */
     boolean isWildcard() {
         return host.matches("[0.:]+");
     }

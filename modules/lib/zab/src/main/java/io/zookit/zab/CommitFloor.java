@@ -28,7 +28,7 @@ final class CommitFloor {
     /** The minimum interval between reports of a conflict. */
     private static final int SAY_AGAIN_MILLIS = 60_000;
 
-    /** How long a voter with another history but no writes has to discard it before the conflict is reported. */
+    /** How long to wait for a voter to discard a conflicting history without writes before the conflict is reported. */
     private static final int DISCARD_PATIENCE_MILLIS = 5_000;
 
     private final Core core;

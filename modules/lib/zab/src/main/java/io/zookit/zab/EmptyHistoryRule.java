@@ -45,7 +45,7 @@ final class EmptyHistoryRule {
         }
 
         if (core.election.hasForeignHistory(serverId)) {
-            // Of two histories without writes, the one with a running ensemble stays.
+            // If neither history contains writes, the history of the running ensemble is kept.
             return theirs.exists() || (vote.state() == PeerState.LEADING && core.role() instanceof Looking);
         }
         return hasDataOfUnprovenOrigin(serverId);

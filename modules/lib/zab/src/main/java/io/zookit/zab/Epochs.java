@@ -3,9 +3,9 @@ package io.zookit.zab;
 import io.zookit.model.Check;
 
 /**
- * Tracks the two epochs that a server must persist. The accepted epoch is the latest that the server has promised to a
- * leader, and the current epoch is the latest in which it has taken part. Saving is asynchronous, so this class keeps
- * both the in-memory value and the last durable value of each epoch.
+ * Tracks the two epochs that a server must persist. The accepted epoch is the latest epoch that the server has accepted
+ * from a prospective leader. The current epoch is the latest in which it has synchronized with a leader. Saving is
+ * asynchronous, so this class keeps both the in-memory value and the last durable value of each epoch.
  */
 final class Epochs {
     private final ZabEffects effects;

@@ -40,7 +40,7 @@ final class HeartbeatTimer {
         return true;
     }
 
-    /** Returns the reading of a clock that stands still while this server is paused. */
+    /** Returns the time of a clock that does not advance while this server is paused. */
     long activeMillis() {
         return activeMillis;
     }

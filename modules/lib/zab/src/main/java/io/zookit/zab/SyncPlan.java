@@ -57,9 +57,9 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
             return new SyncPlan(memoryAfterZxid == 0 ? Source.MEMORY : Source.LOG, false, 0);
         }
         if (peerLastZxid <= 0) {
-            // The learner requests everything. If it reports no epoch it may still have a history, and must not fall
-            // behind what it may have acknowledged. If it is really empty, any snapshot and the transactions after it
-            // are sufficient.
+            // The learner requests all data. If it reports no epoch, it may still have acknowledged transactions, and
+            // the snapshot must include them. For a learner that is really empty, any snapshot and the transactions
+            // after it are sufficient.
             return snapshot(peerCurrentEpoch == -1 ? last : 0, history, logTransactionsMax);
         }
         boolean epochStart = Zxid.counter(peerLastZxid) == 0;

@@ -230,8 +230,8 @@ final class FollowingClient {
     private final class Listener implements ChangeListener {
         @Override
         public void changed(WatchEvent change) {
-            // Not the path: a session's ephemerals are deleted in an unspecified order, which after a restart is the
-            // hash order of the snapshot.
+            // The path is not traced: a session's ephemerals are deleted in an unspecified order, which after a restart
+            // is the hash order of the snapshot.
             world.trace(NUMBER, "is told", change.type().name().hashCode(), change.zxid());
             check(() -> checker.told(new ChangesChecker.Told(change.type().name(), change.path(), change.zxid())));
         }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * A simulated administrator that periodically sends reconfiguration requests to any server that is serving clients. A
- * request removes or adds members or changes their roles, sometimes several at once.
+ * request adds or removes one or more members, or changes their roles.
  */
 final class Operator {
     private static final long PAUSE_MICROS_MIN = 50_000;

@@ -43,7 +43,7 @@ public record SimulationOptions(
         int steps) {
     /** The kinds of fault. */
     public enum Fault {
-        /** One server loses power, and comes back later. */
+        /** One server loses power and restarts later. */
         CRASH,
         /** All servers lose power at once. */
         CRASH_ALL,
@@ -74,7 +74,10 @@ public record SimulationOptions(
          * it.
          */
         OLD_LEADER,
-        /** Requests of a client are stuck at a learner or in the network while the client moves on; the leader may die meanwhile. */
+        /**
+         * A client's requests are delayed at a learner or in the network while the client reconnects elsewhere. The
+         * leader may crash during that time.
+         */
         STRANDED_REQUESTS,
         /** A server crashes and loses all its data. No other server is wiped until it has caught up. */
         WIPE,

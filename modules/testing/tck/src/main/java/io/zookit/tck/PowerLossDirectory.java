@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /**
  * Models the effect of power loss on a directory that another process writes. Data that was forced to disk survives,
  * along with an arbitrary part of the remaining data. The caller must report every force, and must suspend the writing
- * process while this class scans the directory. Files are identified by inode. Every inode seen is kept allocated, so
- * that the file system cannot reuse its number.
+ * process while this class scans the directory. Files are identified by inode. This class keeps every such inode
+ * allocated, so that the file system cannot reuse its number.
  */
 final class PowerLossDirectory implements Closeable {
     private static final int SECTOR_BYTES = 512;

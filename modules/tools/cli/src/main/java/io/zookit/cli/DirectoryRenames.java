@@ -11,7 +11,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Renames storage directories to make way for new data, and can undo that. Nothing is deleted. */
+/**
+ * Renames storage directories so that new data can be written in their place, and can undo the renames. Nothing is
+ * deleted.
+ */
 final class DirectoryRenames {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);

@@ -256,7 +256,7 @@ final class LogFileCommand implements Callable<Integer> {
         return Main.EXIT_NORMAL;
     }
 
-    /** Returns the commands that achieve what cutting or repairing the log would. */
+    /** Returns the commands to use instead of truncating or repairing the log. */
     private String advice() {
         String data = " --data " + path.toAbsolutePath().getParent();
         String at = " --at " + (chop && zxid != null ? Zxid.text(number(zxid)) : "ZXID");

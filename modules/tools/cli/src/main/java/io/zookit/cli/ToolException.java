@@ -1,6 +1,6 @@
 package io.zookit.cli;
 
-/** A command has failed. The message gives the problem, its location and the remedy. */
+/** Thrown if a command fails. The message gives the problem, its location and the remedy. */
 final class ToolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,7 @@ import java.util.zip.ZipException;
  * snapshot itself detect the remaining corruption. Not thread-safe.
  */
 final class SnappyBlockInput extends InputStream {
-    /** Bounds what a corrupt length can allocate. ZooKeeper writes blocks of 32 KiB. */
+    /** Limits the allocation that a corrupt length can cause. ZooKeeper writes blocks of 32 KiB. */
     private static final int BLOCK_BYTES_MAX = 1 << 20;
 
     private static final int HEADER_BYTES = 16;

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Records where the transaction log has a gap that its zxids do not reveal. Such a gap arises when the server receives
- * a snapshot from the leader and the log then continues in a later epoch. The zxid of the first record after the newest
- * such gap is kept in the storage's key-value store. Written by the log thread and read by any thread.
+ * Records the position of a gap in the transaction log that cannot be detected from the zxids. Such a gap arises when
+ * the server receives a snapshot from the leader and the log then continues in a later epoch. The storage's key-value
+ * store holds the first zxid after the newest such gap. Written by the log thread and read by any thread.
  */
 final class SnapshotGap {
     static final String NAME = "logGapEnd";

@@ -6,7 +6,10 @@ import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.util.List;
 
-/** Two directories, locked while in use. Opened and closed by the server's main thread. */
+/**
+ * A storage that keeps its files in a data directory and a log directory, and locks both while it is open. Opened and
+ * closed by the server's main thread.
+ */
 final class JournalStorage implements Storage {
     private final Folder data;
     private final Folder logs;

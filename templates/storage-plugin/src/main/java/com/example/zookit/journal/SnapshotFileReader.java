@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Reads what {@link SnapshotFileWriter} wrote. */
+/** Reads a snapshot file in the format of {@link SnapshotFileWriter}. */
 final class SnapshotFileReader {
     private static final int CHECKSUM_BYTES = 8;
 

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One plugin directory, as described by the module descriptors of its jars. None of its code has run. Defects are
- * recorded rather than reported, because they are errors only if the plugin is selected.
+ * One plugin directory, as described by the module descriptors of its jars. Reading the descriptors runs no plugin
+ * code. Defects are recorded rather than reported, because they are errors only if the plugin is selected.
  */
 public final class PluginDirectory {
     private final Path path;

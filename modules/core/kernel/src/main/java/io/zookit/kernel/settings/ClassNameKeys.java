@@ -51,8 +51,9 @@ final class ClassNameKeys {
     }
 
     /**
-     * A custom class can replace any built-in scheme and be stricter than it, so ignoring the class could admit clients
-     * that it rejects. A missing scheme admits nobody, so the server may start without one of Apache ZooKeeper's own.
+     * Reports an unknown authentication class. A custom class can be stricter than the built-in scheme that it
+     * replaces, so ignoring it could admit clients that it would reject. Omitting one of Apache ZooKeeper's own schemes
+     * grants no access, so the server may start without it.
      */
     private static Problem unknownAuthClass(ConfigEntry provider) {
         if (provider.value().isEmpty()) {

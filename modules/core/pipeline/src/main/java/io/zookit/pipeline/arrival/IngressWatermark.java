@@ -1,9 +1,10 @@
 package io.zookit.pipeline.arrival;
 
 /**
- * Tracks the time up to which all received requests have been taken from the request queue (the request ring). This
- * time falls behind the clock while too many outstanding proposals keep requests queued. Session expiry uses this time,
- * so that a session does not expire while its latest request is still queued.
+ * Prevents a session from expiring while its latest request is still waiting in the request queue. This class tracks a
+ * watermark: the time up to which all received requests have been taken from the queue. Session expiry uses the
+ * watermark instead of the current time. The two differ only when the server is overloaded and stops taking requests
+ * from the queue.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

@@ -1,8 +1,8 @@
 package io.zookit.pipeline.commit;
 
 /**
- * The COMMIT stage. Holds the highest committed zxid. A commit is a watermark rather than a message: the state thread
- * reads the zxid and applies all transactions up to it.
+ * The COMMIT stage of the request pipeline, which holds the highest committed zxid. Commits are not queued
+ * individually: the state thread reads this zxid and applies all transactions up to it.
  */
 public final class CommitStage {
     private final Runnable announce;

@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a request that cannot be answered yet. It also tracks a proposed transaction that has no waiting client on
- * this server.
+ * Tracks a request that has no response yet. It also tracks a proposed transaction that has no waiting client on this
+ * server.
  *
  * <p>A request is kept in its connection's queue, so that responses are sent in request order. It is ready when it is
  * at the head of the queue and all transactions up to {@link #readyZxid} have been applied.

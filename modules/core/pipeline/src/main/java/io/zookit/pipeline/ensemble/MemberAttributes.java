@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 /**
  * Holds the attributes (key-value pairs) that this server publishes to the other members, and the latest reports about
- * all members. The consensus replaces all attributes at once, so every component sets its attributes through this
- * class. A standalone server receives no reports and publishes nothing.
+ * all members. The consensus plugin accepts only the complete set of attributes, so this class merges those of all
+ * components. A standalone server receives no reports and publishes nothing.
  *
  * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
  */

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the status that this server reports about itself. The status says whether the tree digest matches the
+ * Builds the status that this server reports about itself. The status indicates whether the tree digest matches the
  * leader's. It omits the digest itself, because changes in the digest would reveal checksums of protected znodes. Used
  * on the state thread.
  */

@@ -4,7 +4,7 @@ import io.zookit.operation.Request;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the total size of large requests that have been received but not yet answered. Thread-safe.
+ * Limits the total size of large requests that have been received but have no response yet. Thread-safe.
  *
  * <p>Requests that are small even when decoded are not counted. Other limits bound their memory: the capacity of the
  * request ring, the limit on outstanding proposals, and {@code QueuedReadLimiter}.

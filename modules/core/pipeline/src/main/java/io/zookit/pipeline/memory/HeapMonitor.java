@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs a warning when the stored data approaches its heap limit. It also adjusts the memory limits for unread responses
- * and for a running snapshot, so that both fit into the heap that data and watches leave free.
+ * Logs a warning when the stored data approaches its heap limit. As the data and the watches grow, this class also
+ * lowers the memory limits for responses that clients have not read and for a snapshot in progress, so that everything
+ * fits into the heap.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

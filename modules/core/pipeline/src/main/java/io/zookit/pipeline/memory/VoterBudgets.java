@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shares the heap limit for data between ensemble members, so that the data fits on every voter. This server publishes
- * its own limit and enforces the limits that the voters have published. The limit of a disconnected voter still
- * applies, because that voter must be able to load the data when it rejoins.
+ * Ensures that the data fits into the heap of every voter. Each server publishes its own memory limit for data, and
+ * enforces the smallest limit among the voters. The limit of a disconnected voter still applies, because that voter
+ * must be able to load the data when it rejoins.
  */
 public final class VoterBudgets {
     private static final Logger LOG = LoggerFactory.getLogger(VoterBudgets.class);

@@ -1,4 +1,4 @@
-/** Divides the heap among the data, responses and snapshots, and reports how full it is. */
+/** Divides the heap among znode data, responses and snapshots, and reports heap usage. */
 @NullMarked
 package io.zookit.pipeline.memory;
 

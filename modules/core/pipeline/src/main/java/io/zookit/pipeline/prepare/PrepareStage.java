@@ -31,7 +31,10 @@ public final class PrepareStage {
     private final ResponseSequencer responses;
     private final ReplyStage replies;
 
-    /** Results of authentication that wait for earlier requests. Their connections are not read meanwhile. */
+    /**
+     * Authentication results that wait for earlier requests to complete. Reading from their connections is paused until
+     * then.
+     */
     private final ArrayDeque<Authentication> deferred = new ArrayDeque<>();
 
     private record Authentication(
@@ -97,7 +100,7 @@ public final class PrepareStage {
         }
     }
 
-    /** Completes the authentications whose earlier requests have been answered. */
+    /** Completes the authentications whose earlier requests have completed. */
     public void resumeAuthentications() {
         for (int count = deferred.size(); count > 0; count--) {
             authenticateInOrder(deferred.remove());

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the {@code /zookeeper/config} znode. Each server stores the membership that the consensus reports in its
- * own tree, without a transaction.
+ * Keeps the {@code /zookeeper/config} znode up to date with the ensemble membership. Each server writes this znode
+ * directly to its own tree, without a transaction.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reloads the state from the storage after the consensus has replaced the stored history.
+ * Reloads the state from the storage after synchronization with a leader has truncated the log or installed a snapshot.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

@@ -8,8 +8,9 @@ import io.zookit.session.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the session events of an ensemble member to the components that track session ownership (on the leader),
- * forwarded requests (on a learner) and leases.
+ * Passes session events, such as creation and activity, to the components that replicate them in an ensemble. These
+ * components track which server owns a session (on the leader), the requests forwarded to the leader (on a learner),
+ * and session leases.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

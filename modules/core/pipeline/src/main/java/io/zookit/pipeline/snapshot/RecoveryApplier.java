@@ -12,9 +12,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Applies the changes of a recovery to its tree, in order. The first changes run on the calling thread. If there are
- * many, a second thread applies the rest while the caller reads and decodes ahead. The caller may access the tree only
- * after {@link #finish}.
+ * Applies the recovered snapshot and transactions to the data tree, in order. The first changes run on the calling
+ * thread. If there are many, a second thread applies the rest while the caller reads and decodes ahead. The caller may
+ * access the tree only after {@link #finish}.
  */
 final class RecoveryApplier implements AutoCloseable {
     /** The number of changes that run on the calling thread. A second thread does not pay off for fewer. */

@@ -11,8 +11,9 @@ import java.util.Iterator;
 import java.util.Queue;
 
 /**
- * The transactions that are proposed but not yet applied, and the <em>proposal credits</em> that bound their number.
- * Each transaction holds one credit until it is applied, and so does each write that was forwarded to the leader.
+ * Tracks the transactions that have been proposed but not yet applied, and limits their number. The limit is a pool of
+ * <em>proposal credits</em>. Each proposed transaction, and each write forwarded to the leader, holds one credit until
+ * it is applied.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

@@ -162,7 +162,7 @@ final class SmallWorld {
         return server(one).isUp() && server(other).isUp() && isolated != one && isolated != other;
     }
 
-    /** The server that is cut off, 0 for none. */
+    /** The partitioned server, or 0 for none. */
     int isolated() {
         return isolated;
     }

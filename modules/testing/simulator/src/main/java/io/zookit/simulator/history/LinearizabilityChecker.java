@@ -49,7 +49,7 @@ public final class LinearizabilityChecker {
         private final long time;
         private Moment previous = this;
         private Moment next = this;
-        /** For a start, the end of the same operation. */
+        /** For the start of an operation, the entry for its end. */
         private Moment end = this;
 
         private Moment(int operation, boolean begin, long time) {
