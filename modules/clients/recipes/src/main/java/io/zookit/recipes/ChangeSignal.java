@@ -65,7 +65,7 @@ final class ChangeSignal implements Consumer<WatchEvent>, AutoCloseable {
         if (remaining <= 0 || !client.environment().await(signalled, remaining)) {
             return false;
         }
-        // A signal just before this assignment is dropped. The caller reads the state next and sees its cause.
+        // A signal just before this assignment is dropped. That is harmless, because the caller reads the state next.
         signalled = new CompletableFuture<>();
         return true;
     }

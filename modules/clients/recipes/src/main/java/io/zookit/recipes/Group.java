@@ -70,9 +70,9 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Takes a name in a group.
+     * Joins a group under a name.
      *
-     * @return empty when it is taken, by another session or by this one
+     * @return empty if the name is already in use, by this or another session
      */
     public static Optional<Member> join(Client client, String path, String name, String text) {
         String own = ZnodePath.child(path, name);

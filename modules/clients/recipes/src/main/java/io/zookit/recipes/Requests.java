@@ -37,12 +37,15 @@ final class Requests {
         this.waitsForSession = waitsForSession;
     }
 
-    /** For a call that does not wait for other clients. */
+    /** Creates the requests for a call that does not wait for other clients. */
     static Requests of(Client client) {
         return new Requests(client, Deadline.NO_LIMIT, false);
     }
 
-    /** For a call that waits for other clients. It waits equally long for the client's first connection. */
+    /**
+     * Creates the requests for a call that waits for other clients. The timeout also limits the wait for the client's
+     * first connection.
+     */
     static Requests waiting(Client client, Duration timeout) {
         return new Requests(client, timeout, true);
     }

@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 /** Parses and orders the names of sequential znodes. */
 final class SequentialNames {
     private static final int DIGITS = 10;
-    /** Servers append the largest int, and then negative numbers. The names that recipes create end with a dash or an underscore before that. */
+    /**
+     * Matches the suffixes of an overflowed counter: the largest int, then negative numbers. In the names that recipes
+     * create, a dash or an underscore precedes the suffix.
+     */
     private static final Pattern OVERFLOW = Pattern.compile("(2147483647|[-_]-[0-9]{9,10})$");
 
     private SequentialNames() {}

@@ -83,7 +83,7 @@ final class Subscription<T> implements AutoCloseable {
         read();
     }
 
-    /** No watch fires when the session ends, but a read fails. */
+    /** Detects the end of the session with a read, because no watch fires in that case. */
     private void sessionChanged(SessionState state) {
         if (state.isFinal()) {
             read();
@@ -130,7 +130,10 @@ final class Subscription<T> implements AutoCloseable {
         close();
     }
 
-    /** Rethrows a listener's exception where the client logs it. Here it would vanish in a future. */
+    /**
+     * Calls a listener. An exception is rethrown on the callback thread, where the client logs it; otherwise a future
+     * would swallow it.
+     */
     private void deliver(Runnable call) {
         if (closed) {
             return;

@@ -38,7 +38,10 @@ final class LifecycleStalls {
         }
     }
 
-    /** Entering another plugin is progress, so several moderately slow plugins are not reported. */
+    /**
+     * Starts a watchdog for the current thread. Moving on to another plugin counts as progress, so several moderately
+     * slow plugins are not reported.
+     */
     static StallWatchdog watchCurrentThread(
             String activity, StackAttribution blame, ThreadFactory threads, long intervalMillis, Consumer<String> log) {
         Thread watched = Thread.currentThread();

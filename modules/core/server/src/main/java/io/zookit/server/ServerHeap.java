@@ -27,7 +27,7 @@ public record ServerHeap(long maxBytes, boolean compressedReferences, long regio
                 return new ServerHeap(maxBytes, isOn(jvm, "UseCompressedOops"), regionBytes(jvm));
             }
         } catch (IllegalArgumentException notHotSpot) {
-            // The assumption below applies.
+            // Fall through to the default layout.
         }
         return new ServerHeap(maxBytes, false, UNKNOWN_REGION_BYTES);
     }

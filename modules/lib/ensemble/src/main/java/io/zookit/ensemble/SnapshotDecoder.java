@@ -212,7 +212,10 @@ final class SnapshotDecoder {
         return length <= 0 ? "" : new String(bytes(in, length), StandardCharsets.UTF_8);
     }
 
-    /** Allocates only once the bytes have arrived, never for a length that is merely announced. */
+    /**
+     * Reads a field of the given length. The array is allocated only after all its bytes have arrived, so an invalid
+     * length cannot exhaust memory.
+     */
     private static byte[] bytes(ByteBuffer in, int length) {
         if (in.remaining() < length) {
             throw new BufferUnderflowException();

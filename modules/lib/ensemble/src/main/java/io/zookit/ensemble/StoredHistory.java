@@ -225,7 +225,10 @@ public final class StoredHistory {
         Check.state(last == (nothingStays ? 0 : zxid), "the log ends with " + Zxid.text(last) + " after truncation");
     }
 
-    /** Durably removes the whole history. The log goes first, so a crash leaves a snapshot without a gap after it. On the log thread. */
+    /**
+     * Durably removes the whole history. The log is removed first, so that a crash cannot leave a gap after a snapshot.
+     * Called on the log thread.
+     */
     void discard() {
         storage.log().truncateAfter(0);
         if (!storage.snapshots().deleteAfter(0)) {
@@ -249,8 +252,8 @@ public final class StoredHistory {
     }
 
     /**
-     * Returns whether a snapshot is intact and can replace the log. One that another ZooKeeper implementation was
-     * writing when it was killed is not.
+     * Returns whether a snapshot is intact and can replace the log. Another ZooKeeper implementation may leave an
+     * incomplete snapshot if it is killed.
      */
     private boolean isSound(long zxid) {
         try {

@@ -92,8 +92,8 @@ final class Broadcast implements BroadcastState {
             return false;
         }
         if (begun && !full && nextLeader == Membership.NO_SERVER && Zxid.epoch(zxid) > epoch) {
-            // The proposer requests a later epoch. Promising it has the same effect as a failed attempt to lead
-            // it: the next leader that this server joins chooses a higher one.
+            // The proposer requests a later epoch. Accepting that epoch forces the next leader that this server joins
+            // to choose a higher one.
             core.epochs.accept(Zxid.epoch(zxid));
             core.startElection("restored data requires an epoch after " + Zxid.epoch(zxid));
             return false;

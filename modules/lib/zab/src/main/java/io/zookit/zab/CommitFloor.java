@@ -20,8 +20,8 @@ final class CommitFloor {
     private static final int SAVE_PAUSE_MILLIS = 2_000;
 
     /**
-     * The number of encounters with a leader whose epoch is below the floor before the conflict is reported. A deposed
-     * leader may not have noticed yet that it was replaced.
+     * The number of times that a leader's epoch may be below the commit floor before the conflict is reported. A
+     * replaced leader may not have detected the change yet.
      */
     private static final int OUTRANKED_MAX = 3;
 
@@ -77,7 +77,8 @@ final class CommitFloor {
      */
     private long dueMillis() {
         boolean firstOrigin = savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN;
-        // Only a write that is known to be committed outranks a history of sessions (EmptyHistoryRule).
+        // A history with a write takes precedence over one with only sessions (EmptyHistoryRule), but only once the
+        // write is known to be committed.
         boolean firstWrite = savedZxid < core.log.firstWriteZxid() && core.log.firstWriteZxid() <= zxid;
         return firstOrigin || firstWrite ? core.nowMillis() : saveMillis;
     }

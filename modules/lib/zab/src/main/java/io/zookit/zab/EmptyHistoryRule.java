@@ -61,9 +61,10 @@ final class EmptyHistoryRule {
     }
 
     /**
-     * Returns whether a server has a committed write, and equal origins do not prove that its history continues this one. Zxids prove nothing, since
-     * separate histories use the same ones. If the history does continue this one, discarding loses nothing either: the quorum that holds the write
-     * holds every transaction before it.
+     * Returns whether a server has a committed write but cannot be shown, by an equal origin, to continue this server's
+     * history. Zxids cannot show that, because separate histories use the same zxids. Discarding this server's history
+     * is safe in either case: if the other history does continue it, the quorum that holds the write also holds every
+     * earlier transaction.
      */
     private boolean hasDataOfUnprovenOrigin(long serverId) {
         FirstWrite theirs = core.election.firstWriteOf(serverId);

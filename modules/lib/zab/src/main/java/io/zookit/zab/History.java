@@ -67,8 +67,8 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
     }
 
     /**
-     * Returns the end of the second newest epoch, or {@code afterZxid} if the log has fewer than two epochs. A later
-     * epoch builds on it, so a quorum has had everything up to it.
+     * Returns the end of the second newest epoch, or {@code afterZxid} if the log has fewer than two epochs. A quorum
+     * has logged all transactions up to that zxid, because a later epoch started from it.
      */
     long decidedZxid() {
         return epochEnds.size() < 2 ? afterZxid : epochEnds.get(epochEnds.size() - 2);

@@ -28,7 +28,7 @@ final class LeaderMonitor {
     private final long leader;
     private final HeartbeatTimer timer = new HeartbeatTimer();
 
-    /** When each voter last reported that it has lost the leader too. */
+    /** The time at which each voter last reported that it has also lost contact with the leader. */
     private final Map<Long, Long> lostMillis = new HashMap<>();
 
     private long receivedMillis;

@@ -18,7 +18,10 @@ final class QuorumMonitor {
     private final Core core;
     private final Learners learners;
 
-    /** Keeps running once it has started, because a follower may have missed the message that stops its heartbeats. */
+    /**
+     * The heartbeat timer. It keeps running once it has started, because a follower may have missed the message that
+     * stops its heartbeats.
+     */
     private final HeartbeatTimer timer = new HeartbeatTimer();
 
     private int timeoutMillis;

@@ -167,13 +167,13 @@ public interface ZabEffects {
     void revalidated(long sessionId, boolean valid);
 
     /**
-     * The leader of the role that {@link #roleChanged} reports next supports session fencing.
+     * Reports that the leader supports session fencing. Applies to the role that {@link #roleChanged} reports next.
      *
      * @param previousEpoch no epoch after this one and before the new one has committed a transaction
      */
     default void sessionFencingEnabled(long previousEpoch) {}
 
-    /** While leading: a learner requests leases for these sessions. The response is {@link ZabNode#confirmLeasesFor}. */
+    /** Delivers to the leader a learner's request for session leases. Respond with {@link ZabNode#confirmLeasesFor}. */
     default void leasesRequested(long link, List<TouchedSession> sessions) {}
 
     /** Completes the oldest pending {@link ZabNode#renewLeases} or {@link ZabNode#confirmLeases}. */
@@ -210,7 +210,10 @@ public interface ZabEffects {
      */
     default void keepsHistory(long serverId, String reason) {}
 
-    /** For the log: this server discards a history without client writes, because that of another server takes precedence. */
+    /**
+     * Reports, for logging, that this server discards a history without client writes because another server's history
+     * takes precedence.
+     */
     default void discardsHistoryFor(long serverId) {}
 
     /** Reports the state of every member, ordered by server id, before each serving role and after every change. */
@@ -219,12 +222,12 @@ public interface ZabEffects {
     /** Reports why this server starts an election. Precedes the {@link #roleChanged} that ends a serving role. */
     default void electionStarted(String reason) {}
 
-    /** While leading: a follower or an observer has started serving. */
+    /** Reports on the leader that a follower or an observer has started serving. */
     default void learnerJoined(long serverId, boolean observer) {}
 
-    /** While leading: a serving follower or observer has been disconnected. */
+    /** Reports on the leader that a serving follower or observer has been disconnected. */
     default void learnerLeft(long serverId, boolean observer, String reason) {}
 
-    /** While leading: the ensemble uses another heartbeat timeout, or none (0). */
+    /** Reports on the leader that the ensemble's heartbeat timeout has changed. A timeout of 0 disables heartbeats. */
     default void heartbeatTimeoutChanged(int timeoutMillis) {}
 }

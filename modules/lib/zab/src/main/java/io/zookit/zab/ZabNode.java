@@ -443,21 +443,30 @@ public final class ZabNode {
         }
     }
 
-    /** While following or observing: requests leases from the leader. {@link ZabEffects#leasesRenewed} follows unless the role changes. */
+    /**
+     * Requests session leases from the leader. Call only on a learner. {@link ZabEffects#leasesRenewed} follows unless
+     * the role changes.
+     */
     public void renewLeases(List<QuorumMessage.TouchedSession> sessions) {
         if (isRunning()) {
             core.role().renewLeases(sessions);
         }
     }
 
-    /** While leading: sends the response to {@link ZabEffects#leasesRequested} once a quorum has confirmed this leader. */
+    /**
+     * Sends the response to {@link ZabEffects#leasesRequested} once a quorum has confirmed this leader. Call only on
+     * the leader.
+     */
     public void confirmLeasesFor(long link, List<Long> refused) {
         if (isRunning()) {
             core.role().confirmLeases(link, refused);
         }
     }
 
-    /** While leading: {@link ZabEffects#leasesRenewed} follows once a quorum has confirmed this leader. */
+    /**
+     * Confirms leases for the leader's own clients. {@link ZabEffects#leasesRenewed} follows once a quorum has
+     * confirmed this leader.
+     */
     public void confirmLeases(List<Long> refused) {
         confirmLeasesFor(SyncRounds.LOCAL, refused);
     }

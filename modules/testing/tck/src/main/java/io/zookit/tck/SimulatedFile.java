@@ -43,7 +43,7 @@ final class SimulatedFile {
         return count;
     }
 
-    /** Writes; the change has yet to {@linkplain #reached reach} the disk. */
+    /** Writes bytes. The change has yet to {@linkplain #reached reach} the disk. */
     Change write(byte[] bytes, long offset) {
         int end = (int) offset + bytes.length;
         if (offset == 0 && end >= current.length) {

@@ -198,8 +198,8 @@ public final class Discovery {
     }
 
     /**
-     * A tool selects only a storage. It may have libraries in its own layer that other plugins bundle, such as TLS for its client, and
-     * those plugins could not be loaded.
+     * Returns whether a tool can skip a directory. A tool needs only a storage plugin. Other plugins may fail to load
+     * in a tool, because they bundle libraries, such as TLS, that the tool already has in its own layer.
      */
     private boolean isIrrelevantToTool(PluginDirectory directory) {
         if (directory.kinds().isEmpty() || directory.kinds().contains(PluginKind.STORAGE) || wanted.isEmpty()) {

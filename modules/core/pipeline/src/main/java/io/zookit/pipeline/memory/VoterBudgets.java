@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ensures that the data fits into the heap of every voter. Each server publishes its own memory limit for data, and
- * enforces the smallest limit among the voters. The limit of a disconnected voter still applies, because that voter
+ * enforces the limits of all voters. The limit of a disconnected voter still applies, because that voter
  * must be able to load the data when it rejoins.
  */
 public final class VoterBudgets {
