@@ -20,7 +20,6 @@ final class NetworkKeys {
     private static final String NO_THROTTLE = "throttling pauses reading from connections and has no thread";
     private static final String HANDSHAKES =
             "handshakes are bounded by maxCnxns and maxClientCnxns, and do not block requests";
-    private static final String NO_CACHE = "responses are not cached";
 
     static final List<Key> KEYS = List.of(
             Key.file(
@@ -289,9 +288,12 @@ final class NetworkKeys {
                     "Refuses requests above limits.path.N and limits.user.N with ThrottledOp (-127)."
                             + " Otherwise they are executed, counted, and logged once a minute."),
             prefixed("maxResponseCacheSize", COUNT, 400, "The number of cached getData responses.")
-                    .without(NO_CACHE),
-            prefixed("maxGetChildrenResponseCacheSize", COUNT, 400, "The number of cached getChildren responses.")
-                    .without(NO_CACHE));
+                    .without("getData responses need no cache"),
+            prefixed(
+                    "maxGetChildrenResponseCacheSize",
+                    COUNT,
+                    400,
+                    "The number of cached getChildren responses, which together use at most 1/64 of the heap. 0 or less disables the cache."));
 
     private NetworkKeys() {}
 }

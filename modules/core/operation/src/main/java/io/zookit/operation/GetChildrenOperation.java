@@ -46,8 +46,7 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
         if (watched != ErrorCode.OK) {
             return watched;
         }
-        reply.writeInt(node.childCount());
-        node.children(reply::writeString);
+        reply.writeEncodedVector(node.childCount(), context.childLists().names(node));
         if (code == OpCode.GET_CHILDREN2) {
             reply.writeStat(node.stat());
         }

@@ -3,6 +3,7 @@ package io.zookit.operation;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Znode;
 import io.zookit.watch.WatchTable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The inputs for serving a read.
  *
  * @param tree the committed tree
+ * @param childLists the encoded child lists of the tree
  * @param watches the server's watch table
  * @param access checks the client's permissions
  * @param caller the client
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReadContext(
         DataTree tree,
+        ChildListCache childLists,
         WatchTable<Caller> watches,
         AccessControl access,
         Caller caller,
@@ -28,8 +31,13 @@ public record ReadContext(
         AccessCheck check) {
     /** Creates the context for one request. */
     public ReadContext(
-            DataTree tree, WatchTable<Caller> watches, AccessControl access, Caller caller, RequestLimits limits) {
-        this(tree, watches, access, caller, limits, new AccessCheck(access, limits.listener()));
+            DataTree tree,
+            ChildListCache childLists,
+            WatchTable<Caller> watches,
+            AccessControl access,
+            Caller caller,
+            RequestLimits limits) {
+        this(tree, childLists, watches, access, caller, limits, new AccessCheck(access, limits.listener()));
     }
 
     /**

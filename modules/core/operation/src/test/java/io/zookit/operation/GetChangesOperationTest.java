@@ -9,6 +9,7 @@ import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeOptions;
@@ -64,6 +65,7 @@ class GetChangesOperationTest {
         JuteWriter reply = new JuteWriter(64);
         ReadContext context = new ReadContext(
                 tree,
+                new ChildListCache(0, 0),
                 new WatchTable<>(0),
                 new AccessControl(Map.of(), false),
                 new Reader(),

@@ -17,6 +17,7 @@ import io.zookit.model.Stat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.consensus.MembershipAnswer;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;
 import io.zookit.tree.PendingTree;
@@ -254,7 +255,10 @@ class ReadPermissionTest {
             }
         } else {
             result = ((ReadRequest<?>) request)
-                    .answer(new ReadContext(tree, new WatchTable<>(0), access, caller, limits), reply);
+                    .answer(
+                            new ReadContext(
+                                    tree, new ChildListCache(0, 0), new WatchTable<>(0), access, caller, limits),
+                            reply);
         }
         return result.name() + " " + caller.events + " " + new String(reply.toByteArray(), ISO_8859_1);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import io.zookit.watch.WatchEventType;
@@ -54,7 +55,8 @@ class SetWatchesOperationTest {
         SetWatchesOperation operation = new SetWatchesOperation(OpCode.SET_WATCHES2);
         return operation.answer(
                 operation.decode(JuteReader.of(request.toByteArray())),
-                new ReadContext(tree, watches, new AccessControl(Map.of(), false), caller, limits),
+                new ReadContext(
+                        tree, new ChildListCache(0, 0), watches, new AccessControl(Map.of(), false), caller, limits),
                 new JuteWriter(64));
     }
 

@@ -15,6 +15,7 @@ import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.inspection.Administration;
 import io.zookit.pipeline.inspection.PipelineFacts;
+import io.zookit.pipeline.limits.SizeLimits;
 import io.zookit.pipeline.log.LogEvent;
 import io.zookit.pipeline.log.LogQueue;
 import io.zookit.pipeline.log.LogWaitStrategy;
@@ -38,6 +39,7 @@ import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.status.Endpoint;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.TreeOptions;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -94,8 +96,12 @@ public final class Pipeline implements AutoCloseable {
         Recovery.Recovered recovered = recovery.get();
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();
+        SizeLimits sizes = options.limits().sizes();
         ReplicaState state = new ReplicaState(
-                recovered.tree(), recovered.sessions(), parts.random().nextLong());
+                recovered.tree(),
+                recovered.sessions(),
+                parts.random().nextLong(),
+                new ChildListCache(sizes.childLists(), sizes.childListBytes()));
         this.executor = new StateExecutor(this::runCycle, parts.transport());
 
         RequestRing requests = new RequestRing(options.requestRingSize());

@@ -59,6 +59,7 @@ import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.ConnectRequest;
@@ -81,8 +82,8 @@ public final class PipelineFixture {
     public final RecordingConsensus consensus = new RecordingConsensus();
     public final ServerRole role = new ServerRole(false);
     public final SessionPasswords passwords = SessionPasswords.compatible();
-    public final ReplicaState state =
-            new ReplicaState(new DataTree(new TreeOptions(false, false)), new SessionTable<>(), 0);
+    public final ReplicaState state = new ReplicaState(
+            new DataTree(new TreeOptions(false, false)), new SessionTable<>(), 0, new ChildListCache(0, 0));
     public final BytesInFlight inFlight = new BytesInFlight(LARGE, 10_000);
     public final ServerContext server;
     public final ReplyStage replies;

@@ -37,6 +37,9 @@ final class PipelineSettings {
     /** By default, each queue of requests may use 1/64 of the heap. A write in flight is held both decoded and as a log record. */
     private static final int REQUEST_HEAP_SHARE = 64;
 
+    /** Cached getChildren responses may use 1/64 of the heap. */
+    private static final int CHILD_LIST_HEAP_SHARE = 64;
+
     /** By default, watches may use up to 1/4 of the heap. */
     private static final int WATCH_HEAP_SHARE = 4;
 
@@ -167,6 +170,8 @@ final class PipelineSettings {
                 total,
                 whole(config, "multiRead.maxOps"),
                 config.number("multiRead.maxResponseBytes"),
+                whole(config, "maxGetChildrenResponseCacheSize"),
+                Runtime.getRuntime().maxMemory() / CHILD_LIST_HEAP_SHARE,
                 heap(config));
     }
 

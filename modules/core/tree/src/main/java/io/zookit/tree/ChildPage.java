@@ -1,5 +1,6 @@
 package io.zookit.tree;
 
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * stores the hashes in a parallel array, so a failed lookup or a move of entries does not have to read the znodes.
  */
 final class ChildPage {
+    /** The value of {@link #listIndex} for a page that is new or has changed. */
+    static final int CHANGED = -1;
+
     private static final int FIRST_SLOTS = 2;
 
     /** A full page of this many slots is split instead of enlarged. */
@@ -17,6 +21,9 @@ final class ChildPage {
 
     /** The number of leading bits that all hashes in this page share. */
     final int depth;
+
+    /** The index of this page in the list that {@link ChildListCache} built last, or {@link #CHANGED}. */
+    int listIndex = CHANGED;
 
     private int[] hashes;
     private @Nullable Znode[] nodes;
@@ -45,6 +52,15 @@ final class ChildPage {
     @Nullable
     Znode slot(int index) {
         return nodes[index];
+    }
+
+    /** Passes each child to a consumer, in slot order. */
+    void forEach(Consumer<Znode> consumer) {
+        for (Znode child : nodes) {
+            if (child != null) {
+                consumer.accept(child);
+            }
+        }
     }
 
     /** Finds the child whose name is the characters {@code from} to {@code to} of a path, given the name's hash. */
@@ -93,6 +109,7 @@ final class ChildPage {
         hashes[index] = taken;
         nodes[index] = child;
         size++;
+        listIndex = CHANGED;
     }
 
     /** Removes a child, which must be present, and shifts later entries back to close the gap. */
@@ -117,6 +134,7 @@ final class ChildPage {
         hashes[gap] = 0;
         nodes[gap] = null;
         size--;
+        listIndex = CHANGED;
     }
 
     /** Doubles the number of slots. */

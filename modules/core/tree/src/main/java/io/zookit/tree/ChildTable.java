@@ -48,6 +48,15 @@ final class ChildTable {
         return slots;
     }
 
+    /** Returns the number of distinct pages. */
+    int pageCount() {
+        int count = 0;
+        for (long position = 0; position < END; position = after(position)) {
+            count++;
+        }
+        return count;
+    }
+
     /** Returns the page for a hash or a walk position. */
     ChildPage page(long hash) {
         return pages[(int) (hash >>> (NameHash.BITS - depth))];
@@ -66,13 +75,7 @@ final class ChildTable {
     /** Passes each child to a consumer, in no particular order. The table must not change during the call. */
     void forEach(Consumer<Znode> consumer) {
         for (long position = 0; position < END; position = after(position)) {
-            ChildPage page = page(position);
-            for (int slot = 0; slot < page.slots(); slot++) {
-                Znode child = page.slot(slot);
-                if (child != null) {
-                    consumer.accept(child);
-                }
-            }
+            page(position).forEach(consumer);
         }
     }
 

@@ -241,6 +241,18 @@ public final class JuteWriter {
     /** Writes a range of an array as a buffer. The array must never change, because a large range is shared. */
     public void writeUnchanging(byte[] source, int offset, int length) {
         writeInt(length);
+        writeOrShare(source, offset, length);
+    }
+
+    /**
+     * Writes a vector whose elements are already encoded. The array must never change, because a large one is shared.
+     */
+    public void writeEncodedVector(int count, byte[] elements) {
+        writeInt(count);
+        writeOrShare(elements, 0, elements.length);
+    }
+
+    private void writeOrShare(byte[] source, int offset, int length) {
         if (length < sharedBytesMin) {
             writeRaw(source, offset, length);
             return;

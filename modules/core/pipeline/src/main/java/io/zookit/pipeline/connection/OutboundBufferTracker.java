@@ -101,6 +101,11 @@ public final class OutboundBufferTracker {
         copiedInCycle = 0;
     }
 
+    /** Charges the per-cycle copy budget for bytes that were encoded into a shared array. */
+    public void countEncoded(long length) {
+        copiedInCycle += length;
+    }
+
     /** Returns whether large responses must wait, either until clients read more or until the next cycle. */
     public boolean isFull() {
         return bytes >= bytesMax || copiedInCycle >= CYCLE_BYTES_MAX;

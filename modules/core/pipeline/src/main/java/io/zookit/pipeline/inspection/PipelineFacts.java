@@ -174,6 +174,10 @@ public record PipelineFacts(
         QuotaMetrics.writeTo(measurements, state.tree());
         measurements.put("ttl_node_created_count", state.tree().ttlZnodesCreated());
         measurements.put("ttl_node_deleted_count", state.tree().ttlZnodesDeleted());
+        measurements.put(
+                "response_packet_get_children_cache_hits", state.childLists().hits());
+        measurements.put(
+                "response_packet_get_children_cache_misses", state.childLists().misses());
         measurements.put("ephemerals_count", state.tree().ephemeralCount());
         measurements.put("approximate_data_size", state.tree().approximateDataBytes());
         measurements.put("global_sessions", state.sessions().size());

@@ -1,16 +1,26 @@
 package io.zookit.pipeline.limits;
 
 /**
- * The limits on the memory that requests can make the server allocate. A value of 0 disables a limit.
+ * The limits on the memory that requests can make the server allocate. Unless stated otherwise, a value of 0 disables
+ * a limit.
  *
  * @param watchBytesPerConnection the memory for the watches of one connection
  * @param watchBytes the memory for the watches of all connections
  * @param multiReadOps the number of reads in one multiRead
  * @param multiReadBytes the size of the data and child names that one multiRead returns
+ * @param childLists the number of cached getChildren responses; 0 disables the cache
+ * @param childListBytes the memory for those responses; 0 disables the cache
  * @param heap the heap and the part of it that data may take
  */
 public record SizeLimits(
-        long watchBytesPerConnection, long watchBytes, int multiReadOps, long multiReadBytes, HeapBudget heap) {
+        long watchBytesPerConnection,
+        long watchBytes,
+        int multiReadOps,
+        long multiReadBytes,
+        int childLists,
+        long childListBytes,
+        HeapBudget heap) {
     /** No limits. */
-    public static final SizeLimits NONE = new SizeLimits(0, 0, 0, 0, HeapBudget.NONE);
+    public static final SizeLimits NONE =
+            new SizeLimits(0, 0, 0, 0, Integer.MAX_VALUE, Long.MAX_VALUE, HeapBudget.NONE);
 }

@@ -139,7 +139,7 @@ public final class ResponseSequencer {
     }
 
     private ReadContext context(ClientConnection connection) {
-        return new ReadContext(state.tree(), state.watches(), access, connection, limits);
+        return new ReadContext(state.tree(), state.childLists(), state.watches(), access, connection, limits);
     }
 
     /** Responds to the requests at the head of a connection's queue that are ready. */
@@ -280,6 +280,7 @@ public final class ResponseSequencer {
         if (!connection.isClosed()) {
             long zxid = request.replyZxid(state.tree().lastZxid());
             ReadContext context = context(connection);
+            long builtBefore = state.childLists().builtBytes();
             readResult = checkSize(connection, request, context);
             if (readResult != ErrorCode.OK) {
                 replies.reply(connection, request.xid(), zxid, readResult);
@@ -296,6 +297,7 @@ public final class ResponseSequencer {
                     return error;
                 });
             }
+            replies.unread().countEncoded(state.childLists().builtBytes() - builtBefore);
             if (request.endsConnectionAfter(readResult)) {
                 connection.abandon();
                 replies.close(connection);

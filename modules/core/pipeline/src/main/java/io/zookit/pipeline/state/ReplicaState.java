@@ -4,6 +4,7 @@ import io.zookit.operation.Caller;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.session.Session;
 import io.zookit.session.SessionTable;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.PendingTree;
 import io.zookit.watch.WatchTable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state (tree and global sessions) and the local state that depends on it (pending changes, local
- * sessions and watches). Not thread-safe; used only by the state thread.
+ * sessions, watches and cached child lists). Not thread-safe; used only by the state thread.
  */
 public final class ReplicaState {
     private DataTree tree;
@@ -19,13 +20,16 @@ public final class ReplicaState {
     private SessionTable<ClientConnection> sessions;
     private final SessionTable<ClientConnection> localSessions = new SessionTable<>();
     private final WatchTable<Caller> watches;
+    private final ChildListCache childLists;
 
     /**
      * Creates the state from a recovered tree and session table.
      *
      * @param hashSalt a random value that prevents clients from choosing paths with colliding hashes
      */
-    public ReplicaState(DataTree tree, SessionTable<ClientConnection> sessions, long hashSalt) {
+    public ReplicaState(
+            DataTree tree, SessionTable<ClientConnection> sessions, long hashSalt, ChildListCache childLists) {
+        this.childLists = childLists;
         this.tree = tree;
         this.pending = new PendingTree(tree);
         this.sessions = sessions;
@@ -37,11 +41,17 @@ public final class ReplicaState {
         tree = otherTree;
         pending = new PendingTree(otherTree);
         sessions = otherSessions;
+        childLists.clear();
     }
 
     /** Returns the committed tree. */
     public DataTree tree() {
         return tree;
+    }
+
+    /** Returns the cache of encoded child lists. */
+    public ChildListCache childLists() {
+        return childLists;
     }
 
     /** Returns a view of the tree that includes all proposed transactions. */

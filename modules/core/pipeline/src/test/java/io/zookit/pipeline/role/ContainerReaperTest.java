@@ -23,6 +23,7 @@ import io.zookit.session.SessionTable;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
+import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeOptions;
@@ -36,7 +37,7 @@ class ContainerReaperTest {
 
     private final ManualClock clock = new ManualClock(-100_000);
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
-    private final ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0);
+    private final ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
     private final ServerContext server = new ServerContext(state, leading(), clock, new Statistics());
     private final OutstandingProposals proposals =
             new OutstandingProposals(server, CREDITS, new LogGrowthCounter(0, 0), 0);

@@ -1,0 +1,166 @@
+package io.zookit.tree;
+
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the encoded child names of the most recently listed znodes. An encoded list is never modified, so one array
+ * can be sent to any number of clients. After a change, only the affected {@link ChildPage} is encoded again; the other
+ * pages are copied from the previous list. The order of the names does not depend on the state of the cache.
+ *
+ * <p>Not thread-safe. A tree may be used with only one cache, because the pages record their place in it.
+ */
+public final class ChildListCache {
+    /** A shorter list is encoded faster than a cache entry is maintained. */
+    private static final int CHILDREN_MIN = 16;
+
+    /** The heap of an entry apart from its arrays, including a child table that only the cache still references. */
+    private static final int ENTRY_BYTES = 256;
+
+    private final int listsMax;
+    private final long bytesMax;
+
+    /** The entries, from the least recently used to the most recently used. */
+    private final Map<ChildTable, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+
+    private long bytes;
+    private long hits;
+    private long misses;
+    private long builtBytes;
+
+    /**
+     * Creates an empty cache.
+     *
+     * @param listsMax the maximum number of cached lists; 0 or less disables caching
+     * @param bytesMax the maximum heap of all cached lists
+     */
+    public ChildListCache(int listsMax, long bytesMax) {
+        this.listsMax = listsMax;
+        this.bytesMax = bytesMax;
+    }
+
+    /** An encoded list, and the offset of each page in it, followed by the length of the list. */
+    private static final class Entry {
+        final byte[] names;
+        final int[] offsets;
+
+        Entry(byte[] names, int[] offsets) {
+            this.names = names;
+            this.offsets = offsets;
+        }
+
+        long heapBytes() {
+            return ENTRY_BYTES + (long) names.length + (long) Integer.BYTES * offsets.length;
+        }
+    }
+
+    /**
+     * Returns the names of a znode's children, in no particular order. Each name is a four-byte big-endian length
+     * followed by that many bytes of UTF-8. The caller must not modify the array.
+     */
+    public byte[] names(Znode node) {
+        ChildTable table = node.children();
+        if (table == null) {
+            return new byte[0];
+        }
+        if (table.size() < CHILDREN_MIN) {
+            byte[] list = allocate(table);
+            ByteBuffer names = ByteBuffer.wrap(list);
+            table.forEach(child -> encode(child, names));
+            return list;
+        }
+        Entry previous = entries.get(table);
+        if (previous != null && isUnchanged(table)) {
+            hits++;
+            return previous.names;
+        }
+        misses++;
+        if (previous != null) {
+            entries.remove(table);
+            bytes -= previous.heapBytes();
+        }
+        Entry current = build(table, previous);
+        builtBytes += current.names.length;
+        retain(table, current);
+        return current.names;
+    }
+
+    private static boolean isUnchanged(ChildTable table) {
+        for (long position = 0; position < ChildTable.END; position = table.after(position)) {
+            if (table.page(position).listIndex == ChildPage.CHANGED) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Entry build(ChildTable table, @Nullable Entry previous) {
+        byte[] list = allocate(table);
+        ByteBuffer names = ByteBuffer.wrap(list);
+        int[] offsets = new int[table.pageCount() + 1];
+        int index = 0;
+        for (long position = 0; position < ChildTable.END; position = table.after(position)) {
+            ChildPage page = table.page(position);
+            if (previous == null || page.listIndex == ChildPage.CHANGED) {
+                page.forEach(child -> encode(child, names));
+            } else {
+                int from = previous.offsets[page.listIndex];
+                names.put(previous.names, from, previous.offsets[page.listIndex + 1] - from);
+            }
+            page.listIndex = index++;
+            offsets[index] = names.position();
+        }
+        return new Entry(list, offsets);
+    }
+
+    private static byte[] allocate(ChildTable table) {
+        return new byte[Math.toIntExact((long) Integer.BYTES * table.size() + table.nameBytes())];
+    }
+
+    private static void encode(Znode child, ByteBuffer names) {
+        int length = child.nameLength();
+        names.putInt(length).put(child.nameArray(), child.nameOffset(), length);
+    }
+
+    private void retain(ChildTable table, Entry entry) {
+        if (listsMax <= 0 || entry.heapBytes() > bytesMax) {
+            return;
+        }
+        entries.put(table, entry);
+        bytes += entry.heapBytes();
+        Iterator<Entry> oldestFirst = entries.values().iterator();
+        while (entries.size() > listsMax || bytes > bytesMax) {
+            bytes -= oldestFirst.next().heapBytes();
+            oldestFirst.remove();
+        }
+    }
+
+    /** Drops all entries. Call this when the tree is replaced, because the entries keep its znodes reachable. */
+    public void clear() {
+        entries.clear();
+        bytes = 0;
+    }
+
+    /** Returns the heap that the cached lists use. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns how often a cached list was returned. */
+    public long hits() {
+        return hits;
+    }
+
+    /** Returns how often a list that is long enough to be cached was built or updated. */
+    public long misses() {
+        return misses;
+    }
+
+    /** Returns the total length of the lists that were built or updated, which measures the work of the misses. */
+    public long builtBytes() {
+        return builtBytes;
+    }
+}
