@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param mode the benchmark to run
  * @param servers the command for each server, in table order
  * @param scenarios the load scenarios
+ * @param rows the rows of the summary table, or the loads of a profile
  * @param rounds the number of measurements of each scenario on each server
  * @param measured the length of one measurement window
+ * @param warmUp the longest warm-up of a row, or {@code null} for the default
+ * @param attached the running servers of {@code --load}, or {@code null} in other modes
  * @param znodes the number of znodes that the memory trial loads
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
@@ -24,41 +27,54 @@ record BenchmarkOptions(
         Mode mode,
         List<ServerCommand> servers,
         List<Scenario> scenarios,
+        List<SummaryRow> rows,
         int rounds,
         Duration measured,
+        @Nullable Duration warmUp,
+        @Nullable RunningServers attached,
         int znodes,
         Path directory,
         @Nullable Path chart) {
     static final String USAGE = """
-            compare.sh [what to measure] [options]
-              (nothing)            throughput, processor time and latency of each scenario, one table
-              --ensemble           the same with three servers each; connections go to them in turn
-              --tls                the same by TLS, through a tunnel of the driver
-              --all                the table of the README: one server and three, under loads of all kinds, and after leaders are killed; up to 25
-                                   minutes
-              --failover           how long three servers are without writes when their leader is killed, and until that server serves again
+            compare.sh [trial] [options]
+
+            Trials:
+              (none)               throughput, CPU time and latency of each scenario on one server
+              --ensemble           the same on three servers
+              --tls                the same over TLS, through a tunnel in the driver
+              --all                the summary table of the README: each row on each server, with ratios and targets
+              --load               run the rows of --only against servers that are already running; needs --ports and --pids
+              --failover           the write outage when the leader of three servers is killed, and the time until it serves again
               --freeze             the same when the leader is frozen with SIGSTOP, so that its connections stay open
-              --rolling            pauses of writes, and sessions lost, when three servers with 200 clients are restarted one after the other
-              --memory             live heap per znode, restart after a kill
-              --snapshots          sets while snapshots follow each other, beside those of a server that takes none
-              --start              from the launch of a server to its first acknowledged write, with and without an archive of classes
-              --comeback           how long it takes until all clients of a killed leader are served by the other two servers
-              --sessions           processor time of opening and closing sessions and of watch events, heap of idle sessions
-              --growth             processor time of requests with more and more znodes, children, sessions and watches (zookit only, unless
-                                   --servers); --chart FILE.svg draws it
-              --profile            where the time goes: processor time and top frames of each thread (zookit only, unless --servers)
-              --ensemble-profile   the same for each of three servers that form an ensemble
-              --tls-profile        the same for one server under load by TLS
-              --only LIST          scenarios, such as get-100,set-1k,create-100,sequential-100,mixed-100,multi-100,set-100-1x1 (bytes,
-                                   connections x in flight); --all has its own
-              --rounds N           rounds each server takes part in (3)
-              --seconds N          length of one measured window (4; with --snapshots, --sessions and --profile 20)
-              --servers LIST       of zookit, apache and those of --server (zookit,apache)
-              --server NAME=CMD    a further server; {config} and {directory} are filled in, and CMD must exec the server
-              --znodes N           the most znodes loaded by --memory, --snapshots and --growth (1000000)
-              --java "OPTIONS"     the same options for every server (-Xmx2g -XX:+UseG1GC)
-              --directory DIR      whose disk to use (target/servers)
-              --build              build the distribution even when there is one
+              --rolling            write pauses and lost sessions during a rolling restart of three servers with 200 clients
+              --memory             live heap per znode, and restart time after a kill
+              --snapshots          write latency, completed snapshots and log to replay, with and without concurrent snapshots
+              --start              the time from launch to the first acknowledged write, with and without the CDS archive
+              --comeback           the time until all clients of a killed leader are served by the other two servers
+              --sessions           CPU time of sessions and watch events, and heap per idle session
+              --growth             CPU time of requests as znodes, children, sessions and watches grow; --chart FILE.svg draws it
+              --profile            CPU time and top frames of each thread, for the rows of --only
+              --ensemble-profile   the same on three servers
+              --tls-profile        the same over TLS
+
+            Options:
+              --only LIST          scenarios: get-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
+                                   (value bytes, then connections x requests in flight). --all, --load and the profiles also accept
+                                   sessions, watches, children-N and discovery; the suffix @3 selects three servers. --all also
+                                   accepts the prefix cold-, restart@3, failover@3, and the groups targets and basics
+              --rounds N           measurements on each server (3; 5 with --all)
+              --seconds N          length of one measurement (4; 1 with --all; 20 with --snapshots, --sessions and --profile)
+              --warm-up N          longest warm-up of a row in seconds, for --all and the profiles
+              --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
+                                   --growth and the profiles only zookit)
+              --server NAME=CMD    defines a server; {config} and {directory} are replaced, and CMD must exec the server
+              --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
+              --ports LIST         the loopback client ports for --load
+              --pids LIST          the process ids for --load
+              --znodes N           znodes loaded by --memory, --snapshots and --growth (1000000)
+              --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC)
+              --directory DIR      parent of the data directories, which selects the disk (target/servers)
+              --build              rebuild the distribution
             """;
 
     private static final String JAVA_OPTIONS = "-Xmx2g -XX:+UseG1GC";
@@ -70,6 +86,7 @@ record BenchmarkOptions(
     /** The available benchmarks. */
     enum Mode {
         ALL,
+        LOAD,
         COMPARE,
         ENSEMBLE,
         TLS,
@@ -86,8 +103,12 @@ record BenchmarkOptions(
         ENSEMBLE_PROFILE,
         TLS_PROFILE;
 
-        boolean isComparison() {
-            return this == ALL || this == COMPARE || this == ENSEMBLE || this == TLS;
+        int defaultSeconds() {
+            return switch (this) {
+                case ALL -> 1;
+                case LOAD, COMPARE, ENSEMBLE, TLS, GROWTH -> 4;
+                default -> 20;
+            };
         }
 
         boolean isProfile() {
@@ -109,10 +130,13 @@ record BenchmarkOptions(
         Mode mode = Mode.COMPARE;
         Map<String, String> values = new LinkedHashMap<>();
         List<ServerCommand> further = new ArrayList<>();
+        List<String> distributions = new ArrayList<>();
         for (int index = 0; index < words.size(); index++) {
             String word = words.get(index);
             switch (word) {
                 case "--all" -> mode = Mode.ALL;
+                case "--load" -> mode = Mode.LOAD;
+                case "--distribution" -> distributions.add(valueAfter(words, index++));
                 case "--ensemble" -> mode = Mode.ENSEMBLE;
                 case "--tls" -> mode = Mode.TLS;
                 case "--failover" -> mode = Mode.FAILOVER;
@@ -130,6 +154,9 @@ record BenchmarkOptions(
                 case "--server" -> further.add(ServerCommand.parse(valueAfter(words, index++)));
                 case "--only",
                         "--rounds",
+                        "--warm-up",
+                        "--ports",
+                        "--pids",
                         "--seconds",
                         "--servers",
                         "--znodes",
@@ -141,20 +168,47 @@ record BenchmarkOptions(
                 default -> throw new IllegalArgumentException("'%s' is not known.%n%s".formatted(word, USAGE));
             }
         }
-        List<ServerCommand> servers = servers(mode, values, further, java);
-        if (mode == Mode.ALL && (servers.size() != 2 || values.containsKey("--only"))) {
-            throw new IllegalArgumentException(
-                    "--all compares the first of two --servers with the second, and takes no --only");
-        }
+        List<ServerCommand> servers =
+                mode == Mode.LOAD ? List.of() : servers(mode, values, further, distributions, java);
+        String only = values.get("--only");
+        boolean hasRows = mode == Mode.ALL || mode == Mode.LOAD || mode.isProfile();
         return new BenchmarkOptions(
                 mode,
                 servers,
-                values.containsKey("--only") ? Scenario.parseAll(values.get("--only")) : standard(mode),
-                number(values, "--rounds", 3),
-                Duration.ofSeconds(number(values, "--seconds", mode.isComparison() || mode == Mode.GROWTH ? 4 : 20)),
+                only == null || hasRows ? standard(mode) : Scenario.parseAll(only),
+                hasRows ? rows(mode, only) : List.of(),
+                number(values, "--rounds", mode == Mode.ALL ? 5 : 3),
+                Duration.ofSeconds(number(values, "--seconds", mode.defaultSeconds())),
+                values.containsKey("--warm-up") ? Duration.ofSeconds(number(values, "--warm-up", 1)) : null,
+                mode == Mode.LOAD
+                        ? RunningServers.parse(values.getOrDefault("--ports", ""), values.getOrDefault("--pids", ""))
+                        : null,
                 number(values, "--znodes", 1_000_000),
                 Path.of(values.getOrDefault("--directory", "target/servers")),
                 values.containsKey("--chart") ? Path.of(values.get("--chart")) : null);
+    }
+
+    private static List<SummaryRow> rows(Mode mode, @Nullable String only) {
+        if (mode == Mode.ALL) {
+            return SummaryRow.parseAll(only == null ? "basics,targets" : only);
+        }
+        String standard = mode == Mode.ENSEMBLE_PROFILE ? Scenario.ENSEMBLE_NAMES : Scenario.STANDARD_NAMES;
+        List<SummaryRow> rows = SummaryRow.parseAll(only == null ? standard : only);
+        for (SummaryRow row : rows) {
+            if (row.kind() != SummaryRow.Kind.WARM) {
+                throw new IllegalArgumentException(row.name() + " is available only with --all");
+            }
+        }
+        return rows;
+    }
+
+    private static ServerCommand distribution(String definition, JavaProgram java, List<String> javaOptions) {
+        int split = definition.indexOf('=');
+        if (split < 1) {
+            throw new IllegalArgumentException("'%s' is not of the form name=directory".formatted(definition));
+        }
+        Path home = Path.of(definition.substring(split + 1)).toAbsolutePath();
+        return ServerCommand.zookit(home, java, javaOptions).named(definition.substring(0, split));
     }
 
     private static List<Scenario> standard(Mode mode) {
@@ -162,21 +216,29 @@ record BenchmarkOptions(
     }
 
     private static List<ServerCommand> servers(
-            Mode mode, Map<String, String> values, List<ServerCommand> further, JavaProgram java) {
+            Mode mode,
+            Map<String, String> values,
+            List<ServerCommand> commands,
+            List<String> distributions,
+            JavaProgram java) {
         List<String> javaOptions = new ArrayList<>(
                 List.of(values.getOrDefault("--java", JAVA_OPTIONS).trim().split(" +", -1)));
         String standard = mode.isProfile() || mode == Mode.GROWTH
                 ? ServerCommand.ZOOKIT
-                : ServerCommand.ZOOKIT + "," + ServerCommand.APACHE;
+                : ServerCommand.ZOOKIT + "," + ServerCommand.APACHE
+                        + (mode == Mode.ALL ? "," + ServerCommand.NULL : "");
         if (mode.isProfile()) {
             javaOptions.addAll(PROFILE_OPTIONS);
         }
+        List<ServerCommand> further = new ArrayList<>(commands);
+        distributions.forEach(definition -> further.add(distribution(definition, java, javaOptions)));
         List<ServerCommand> servers = new ArrayList<>();
         for (String name : values.getOrDefault("--servers", standard).split(",", -1)) {
             servers.add(
                     switch (name) {
                         case ServerCommand.ZOOKIT ->
                             ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions);
+                        case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
                         case ServerCommand.APACHE ->
                             ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions);
                         default ->

@@ -17,6 +17,7 @@ final class ClientSocket implements AutoCloseable {
 
     private static final int LONGEST_WAIT_MILLIS = 60_000;
     private static final int LONGEST_REPLY_BYTES = 1 << 20;
+    private static final int CREATES_IN_FLIGHT = 500;
     private static final int NODE_EXISTS = -110;
     private static final int NO_NODE = -101;
 
@@ -81,6 +82,40 @@ final class ClientSocket implements AutoCloseable {
         if (error != 0 && error != NODE_EXISTS) {
             throw new ProtocolException("create of %s was answered with error %d".formatted(path, error));
         }
+    }
+
+    /** Creates empty znodes unless they exist, with many requests in flight. */
+    void createAll(List<String> paths) throws IOException {
+        for (int first = 0; first < paths.size(); first += CREATES_IN_FLIGHT) {
+            List<String> batch = paths.subList(first, Math.min(paths.size(), first + CREATES_IN_FLIGHT));
+            for (String path : batch) {
+                send(channel, RequestFrames.of(Workload.CREATE, ++lastXid, path, 0));
+            }
+            for (String path : batch) {
+                int error = receive(channel, REPLY_HEADER_BYTES).getInt(ERROR_OFFSET);
+                if (error != 0 && error != NODE_EXISTS) {
+                    throw new ProtocolException("create of %s failed with error %d".formatted(path, error));
+                }
+            }
+        }
+    }
+
+    void delete(String path) throws IOException {
+        int error = ask(Workload.DELETE, path);
+        if (error != 0) {
+            throw new ProtocolException("delete of %s failed with error %d".formatted(path, error));
+        }
+    }
+
+    /** Returns the number of children of an existing znode. */
+    int countChildren(String path) throws IOException {
+        send(channel, RequestFrames.getChildren(++lastXid, path, false));
+        ByteBuffer reply = receive(channel, REPLY_HEADER_BYTES);
+        if (reply.getInt(ERROR_OFFSET) != 0) {
+            throw new ProtocolException(
+                    "getChildren of %s failed with error %d".formatted(path, reply.getInt(ERROR_OFFSET)));
+        }
+        return reply.getInt(REPLY_HEADER_BYTES);
     }
 
     /** Sets the data of a znode to empty. */

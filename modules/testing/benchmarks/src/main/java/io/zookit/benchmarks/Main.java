@@ -2,6 +2,7 @@ package io.zookit.benchmarks;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The command-line entry point. Prints progress to standard error and tables to standard output. Exits with code 2 if
@@ -27,11 +28,16 @@ final class Main {
             System.exit(2);
             return;
         }
+        // Do not leave servers running if the benchmark is interrupted.
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
         AlternatingServers.Starting<LoadTarget> secure =
                 command -> SecureServer.start(command, options.directory(), java);
         String report =
                 switch (options.mode()) {
                     case ALL -> new SummaryTrial(options, System.err).run();
+                    case LOAD -> Objects.requireNonNull(options.attached()).run(options, System.err);
                     case COMPARE -> compare(options, servers(options, 1));
                     case ENSEMBLE -> compare(options, servers(options, ENSEMBLE_SIZE));
                     case TLS -> compare(options, secure);
@@ -43,10 +49,11 @@ final class Main {
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();
                     case SESSIONS -> new SessionTrial(options, java, System.err).run();
                     case GROWTH -> new GrowthTrial(options, System.err).run();
-                    case PROFILE -> new ProfileTrial(options, java, servers(options, 1), System.err).run();
+                    case PROFILE ->
+                        new ProfileTrial(options, java, row -> servers(options, row.members()), System.err).run();
                     case ENSEMBLE_PROFILE ->
-                        new ProfileTrial(options, java, servers(options, ENSEMBLE_SIZE), System.err).run();
-                    case TLS_PROFILE -> new ProfileTrial(options, java, secure, System.err).run();
+                        new ProfileTrial(options, java, row -> servers(options, ENSEMBLE_SIZE), System.err).run();
+                    case TLS_PROFILE -> new ProfileTrial(options, java, row -> secure, System.err).run();
                 };
         System.out.println(report);
     }

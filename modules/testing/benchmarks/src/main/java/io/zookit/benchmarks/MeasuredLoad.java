@@ -29,24 +29,6 @@ record MeasuredLoad(String title, Window window) {
         return scenarios.stream().map(MeasuredLoad::of).toList();
     }
 
-    /** Returns a load that opens and closes sessions. */
-    static MeasuredLoad sessions() {
-        return new MeasuredLoad(
-                "session open and close", (target, measured) -> SessionStorm.run(target, WARM_UP, measured));
-    }
-
-    /** Returns a load that triggers many watches on one znode. */
-    static MeasuredLoad watches(int watchers) {
-        return new MeasuredLoad(
-                "watch event to one of %d watchers".formatted(watchers),
-                (target, measured) -> WatchFanOut.run(target, watchers, WARM_UP, measured));
-    }
-
-    /** Returns a copy with another title. */
-    MeasuredLoad titled(String other) {
-        return new MeasuredLoad(other, window);
-    }
-
     /** Measures one window. A failure message includes the server's state. */
     LoadResult on(LoadTarget target, Duration measured) throws IOException {
         return target.under(() -> window.run(target, measured));

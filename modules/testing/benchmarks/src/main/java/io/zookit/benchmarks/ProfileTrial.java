@@ -7,19 +7,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Profiles servers under each load, and reports the CPU time of each thread and the most frequent top frames. */
 final class ProfileTrial {
     private final BenchmarkOptions options;
     private final JavaProgram java;
-    private final AlternatingServers.Starting<LoadTarget> starting;
+    private final Function<SummaryRow, AlternatingServers.Starting<LoadTarget>> starting;
     private final PrintStream progress;
 
-    /** @param starting starts a server or an ensemble from a command */
+    /** @param starting selects how the servers of a row are started */
     ProfileTrial(
             BenchmarkOptions options,
             JavaProgram java,
-            AlternatingServers.Starting<LoadTarget> starting,
+            Function<SummaryRow, AlternatingServers.Starting<LoadTarget>> starting,
             PrintStream progress) {
         this.options = options;
         this.java = java;
@@ -31,30 +32,20 @@ final class ProfileTrial {
     String run() throws IOException, InterruptedException {
         StringBuilder text = new StringBuilder();
         for (ServerCommand command : options.servers()) {
-            for (Scenario scenario : options.scenarios()) {
-                progress.printf("profiling %s, %s%n", command.name(), scenario.title());
-                try (LoadTarget servers = starting.start(command)) {
-                    text.append(profile(servers, scenario));
+            for (SummaryRow row : options.rows()) {
+                progress.printf("profiling %s, %s%n", command.name(), row.title());
+                try (LoadTarget servers = starting.apply(row).start(command)) {
+                    text.append(profile(servers, row.load()));
                 }
             }
         }
         return text.toString();
     }
 
-    private String profile(LoadTarget servers, Scenario scenario) throws IOException, InterruptedException {
+    private String profile(LoadTarget servers, MeasuredLoad load) throws IOException, InterruptedException {
         throwCompiledCodeAway(servers);
-        WarmUp.THOROUGH.run(servers, MeasuredLoad.of(List.of(scenario)));
-        LoadPlan plan = new LoadPlan(
-                servers.addresses(),
-                servers.processes(),
-                scenario,
-                0,
-                scenario.znodesInFlight(),
-                Duration.ZERO,
-                options.measured());
-        if (!scenario.workload().makesZnodes()) {
-            servers.under(() -> LoadDriver.load(plan));
-        }
+        Duration limit = options.warmUp();
+        (limit == null ? WarmUp.THOROUGH : WarmUp.atMost(limit)).run(servers, List.of(load));
         List<Recorded> recordings = new ArrayList<>();
         try {
             for (long process : servers.processes()) {
@@ -63,11 +54,11 @@ final class ProfileTrial {
             for (Recorded recording : recordings) {
                 recording.begin();
             }
-            LoadResult result = servers.under(() -> LoadDriver.measure(plan));
+            LoadResult result = load.on(servers, options.measured());
             for (Recorded recording : recordings) {
                 recording.end();
             }
-            return report(servers, scenario, result, recordings);
+            return report(servers, load, result, recordings);
         } finally {
             for (Recorded recording : recordings) {
                 Files.deleteIfExists(recording.file);
@@ -86,10 +77,10 @@ final class ProfileTrial {
         }
     }
 
-    private String report(LoadTarget servers, Scenario scenario, LoadResult result, List<Recorded> recordings)
+    private String report(LoadTarget servers, MeasuredLoad load, LoadResult result, List<Recorded> recordings)
             throws IOException {
         StringBuilder text = new StringBuilder("%n## %s, %s: %,.0f op/s, %.2f CPU us/op while profiled%n"
-                .formatted(servers.name(), scenario.title(), result.throughput(), result.serverCpuMicros()));
+                .formatted(servers.name(), load.title(), result.throughput(), result.serverCpuMicros()));
         int size = recordings.size();
         int leader = servers instanceof ServerGroup ensemble && size > 1 ? ensemble.leader() : 0;
         for (int place = 0; place < size; place++) {

@@ -44,7 +44,7 @@ final class ReconnectTrial {
         for (int round = 1; round <= options.rounds(); round++) {
             for (ServerCommand command : options.servers()) {
                 try (ServerGroup group = ServerGroup.start(command, options.directory(), MEMBERS)) {
-                    MeasuredLoad.sessions().on(group, WARM_UP);
+                    group.under(() -> SessionStorm.run(group, Duration.ZERO, WARM_UP));
                     long millis = comebackMillis(group);
                     table.add(command.name(), millis);
                     progress.printf("round %d, %s: %d ms%n", round, command.name(), millis);

@@ -20,6 +20,7 @@ final class RequestFrames {
     private static final int NO_OPERATION = -1;
     private static final int NO_ERROR_YET = -1;
     private static final int CLOSE_SESSION = -11;
+    private static final int GET_CHILDREN2 = 12;
     private static final int PING = 11;
     private static final int PING_XID = -2;
     private static final int SET_WATCHES = 101;
@@ -102,6 +103,12 @@ final class RequestFrames {
         ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(4);
         return seal(putText(frame.putInt(xid).putInt(Workload.GET.operation()), path)
                 .put(watch));
+    }
+
+    /** Lists the children of a znode and reads its stat ({@code getChildren2}). */
+    static ByteBuffer getChildren(int xid, String path, boolean watch) {
+        ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(4);
+        return seal(putText(frame.putInt(xid).putInt(GET_CHILDREN2), path).put((byte) (watch ? 1 : 0)));
     }
 
     /** Watches for the creation of znodes. */

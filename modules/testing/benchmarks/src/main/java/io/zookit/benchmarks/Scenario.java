@@ -20,12 +20,15 @@ public record Scenario(Workload workload, int valueBytes, int connections, int i
     private static final int CONNECTIONS = 32;
     private static final int IN_FLIGHT = 16;
 
+    static final String STANDARD_NAMES = "get-100,get-1k,set-100,set-1k,create-100,create-1k,get-100-1x1,set-100-1x1";
+
     /** The default scenarios. */
-    static final List<Scenario> STANDARD =
-            parseAll("get-100,get-1k,set-100,set-1k,create-100,create-1k,get-100-1x1,set-100-1x1");
+    static final List<Scenario> STANDARD = parseAll(STANDARD_NAMES);
+
+    static final String ENSEMBLE_NAMES = "set-100,set-1k,create-100,mixed-100,get-100,set-100-1x1";
 
     /** The scenarios for ensembles. */
-    static final List<Scenario> ENSEMBLE = parseAll("set-100,set-1k,create-100,mixed-100,get-100,set-100-1x1");
+    static final List<Scenario> ENSEMBLE = parseAll(ENSEMBLE_NAMES);
 
     /** Validates the arguments. */
     public Scenario {

@@ -1,5 +1,7 @@
 package io.zookit.benchmarks;
 
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.Map;
  */
 record ServerCommand(String name, List<String> words, Map<String, String> environment) {
     static final String APACHE = "apache";
+    static final String NULL = "null";
     static final String ZOOKIT = "zookit";
 
     /** Makes defensive copies. */
@@ -42,6 +45,22 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
         words.addAll(javaOptions);
         words.addAll(List.of("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", "{config}"));
         return new ServerCommand(APACHE, words, Map.of());
+    }
+
+    /** The {@link NullServer}, from the classes of this program. */
+    static ServerCommand nullServer(JavaProgram java, List<String> javaOptions) {
+        URL classes = NullServer.class.getProtectionDomain().getCodeSource().getLocation();
+        List<String> words = new ArrayList<>();
+        words.add(java.program("java").toString());
+        words.addAll(javaOptions);
+        words.addAll(List.of(
+                "-cp", Path.of(URI.create(classes.toString())).toString(), NullServer.class.getName(), "{config}"));
+        return new ServerCommand(NULL, words, Map.of());
+    }
+
+    /** Returns a copy with another name. */
+    ServerCommand named(String otherName) {
+        return new ServerCommand(otherName, words, environment);
     }
 
     /** Zookit from its distribution, started by its own script. */

@@ -2,56 +2,119 @@ package io.zookit.benchmarks;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
-/**
- * Compares two servers by running the standalone benchmarks, the three-server benchmarks and the leader failover
- * benchmark. The results form one summary table.
- */
+/** Measures each row of the summary table on each server, in interleaved rounds. */
 final class SummaryTrial {
-    private static final int ENSEMBLE_SIZE = 3;
-    private static final int WATCHERS = 200;
+    private static final Duration STANDALONE_WARM_UP = Duration.ofSeconds(4);
+    private static final Duration ENSEMBLE_WARM_UP = Duration.ofSeconds(8);
 
-    /** Enough for JIT warm-up on two slow cores, while keeping the whole run under half an hour. */
-    private static final int WARM_UP_WINDOWS = 3;
+    /** New servers first run a write load, because every row depends on the code that it gets compiled. */
+    private static final SummaryRow FIRST_LOAD = SummaryRow.parseAll("set-100").get(0);
 
-    /** A kill takes only a few seconds, and its result varies more than those of the loads. */
-    private static final int KILLS_PER_ROUND = 3;
+    private static final int FIRST_WARM_UP_FACTOR = 2;
 
-    private static final MeasuredLoad ONE_IN_FLIGHT = load("set 100 B, one in flight: p50 latency", "set-100-1x1");
-    private static final List<MeasuredLoad> LOADS = List.of(
-            load("get 100 B", "get-100"),
-            load("set 100 B", "set-100"),
-            load("set 1 KB", "set-1k"),
-            load("create 100 B, sequential", "sequential-100"),
-            load("90 % get, 10 % set, 100 B", "mixed-100"),
-            load("multi of 10 sets, 100 B", "multi-100"),
-            MeasuredLoad.sessions(),
-            MeasuredLoad.watches(WATCHERS),
-            ONE_IN_FLIGHT);
+    /** The window of a cold row is longer, because its servers speed up during it. */
+    private static final int COLD_WINDOW_FACTOR = 3;
 
     private final BenchmarkOptions options;
     private final PrintStream progress;
+    private final SummaryTable table;
 
     SummaryTrial(BenchmarkOptions options, PrintStream progress) {
         this.options = options;
         this.progress = progress;
+        this.table = new SummaryTable(
+                options.servers().stream().map(ServerCommand::name).toList(), options.rows());
     }
 
-    private static MeasuredLoad load(String title, String scenario) {
-        return MeasuredLoad.of(Scenario.parse(scenario)).titled(title);
-    }
-
-    /** Measures the first two servers of the options and returns the table. */
+    /** Runs all rows and returns the table. If a row fails, the results so far are printed as progress. */
     String run() throws IOException, InterruptedException {
-        List<String> names = options.servers().stream().map(ServerCommand::name).toList();
-        SummaryTable table = new SummaryTable(names.get(0), names.get(1), ONE_IN_FLIGHT);
-        WarmUp warmUp = new WarmUp(options.measured(), WARM_UP_WINDOWS);
-        new Comparison(options, command -> ServerGroup.start(command, options.directory(), 1), progress)
-                .run(LOADS, warmUp, table::addOfOne);
-        new Comparison(options, command -> ServerGroup.start(command, options.directory(), ENSEMBLE_SIZE), progress)
-                .run(LOADS, warmUp, table::addOfThree);
-        new FailoverTrial(options, progress).run(options.rounds() * KILLS_PER_ROUND, table::add);
+        try {
+            for (int members : rows(SummaryRow.Kind.WARM).stream()
+                    .map(SummaryRow::members)
+                    .distinct()
+                    .toList()) {
+                measureWarm(members);
+            }
+            for (SummaryRow row : rows(SummaryRow.Kind.COLD)) {
+                measureCold(row);
+            }
+            measureCrashes();
+        } catch (IOException failure) {
+            progress.println(table.print());
+            throw failure;
+        }
         return table.print();
+    }
+
+    private void measureWarm(int members) throws IOException, InterruptedException {
+        Duration standard = members == 1 ? STANDALONE_WARM_UP : ENSEMBLE_WARM_UP;
+        Duration limit = Objects.requireNonNullElse(options.warmUp(), standard);
+        try (AlternatingServers<ServerGroup> groups = AlternatingServers.start(
+                options.servers(), command -> ServerGroup.start(command, options.directory(), members))) {
+            if (options.warmUp() == null) {
+                warmUp(groups, FIRST_LOAD, limit.multipliedBy(FIRST_WARM_UP_FACTOR));
+            }
+            for (SummaryRow row : rows(SummaryRow.Kind.WARM)) {
+                if (row.members() != members) {
+                    continue;
+                }
+                warmUp(groups, row, limit);
+                for (int round = 1; round <= options.rounds(); round++) {
+                    for (ServerGroup group : groups.next()) {
+                        add(round, row, group, row.load().on(group, options.measured()));
+                    }
+                }
+            }
+        }
+    }
+
+    private void warmUp(AlternatingServers<ServerGroup> groups, SummaryRow row, Duration limit) throws IOException {
+        for (ServerGroup group : groups.next()) {
+            progress.printf("warming up %s with %s%n", group.name(), row.name());
+            WarmUp.atMost(limit).run(group, List.of(row.load()));
+        }
+    }
+
+    private void measureCold(SummaryRow row) throws IOException, InterruptedException {
+        List<ServerCommand> commands = new ArrayList<>(options.servers());
+        for (int round = 1; round <= options.rounds(); round++) {
+            for (ServerCommand command : commands) {
+                try (ServerGroup group = ServerGroup.start(command, options.directory(), row.members())) {
+                    add(
+                            round,
+                            row,
+                            group,
+                            row.load().on(group, options.measured().multipliedBy(COLD_WINDOW_FACTOR)));
+                }
+            }
+            Collections.reverse(commands);
+        }
+    }
+
+    private void measureCrashes() throws IOException, InterruptedException {
+        List<SummaryRow> restarts = rows(SummaryRow.Kind.RESTART);
+        List<SummaryRow> failovers = rows(SummaryRow.Kind.FAILOVER);
+        if (restarts.isEmpty() && failovers.isEmpty()) {
+            return;
+        }
+        new FailoverTrial(options, progress).run(options.rounds(), (server, outage) -> {
+            restarts.forEach(row -> table.addMillis(row, server, outage.backMillis()));
+            failovers.forEach(row -> table.addMillis(row, server, outage.withoutWritesMillis()));
+        });
+    }
+
+    private void add(int round, SummaryRow row, ServerGroup group, LoadResult result) {
+        table.add(row, group.name(), result);
+        progress.printf("round %d, %s, %s: %s%n", round, row.name(), group.name(), SummaryTable.describe(row, result));
+    }
+
+    private List<SummaryRow> rows(SummaryRow.Kind kind) {
+        return options.rows().stream().filter(row -> row.kind() == kind).toList();
     }
 }

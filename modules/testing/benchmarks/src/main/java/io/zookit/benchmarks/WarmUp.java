@@ -29,6 +29,12 @@ record WarmUp(Duration window, int windowsMax) {
 
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
 
+    /** Returns a warm-up in short windows that add up to at most {@code limit}, which is one second or more. */
+    static WarmUp atMost(Duration limit) {
+        Duration window = Duration.ofSeconds(Math.min(2, limit.toSeconds()));
+        return new WarmUp(window, (int) limit.dividedBy(window));
+    }
+
     /** Alternates between the loads, running each until the compilers are idle for a whole window. */
     void run(LoadTarget server, List<MeasuredLoad> loads) throws IOException {
         List<MeasuredLoad> left = new ArrayList<>(loads);

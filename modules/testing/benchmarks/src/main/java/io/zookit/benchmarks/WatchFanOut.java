@@ -36,7 +36,9 @@ final class WatchFanOut {
             for (int number = 0; number < watchers; number++) {
                 ClientSocket socket = sockets.open(target.address(number));
                 // Use a write, which ensures that this session's server has the znode.
-                socket.create(WATCHED);
+                if (number < target.addresses().size()) {
+                    socket.create(WATCHED);
+                }
                 WatchingConnection.begin(socket, selector, WATCHED);
             }
             fanOut.awaitWatches();

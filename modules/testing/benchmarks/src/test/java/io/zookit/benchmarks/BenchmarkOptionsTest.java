@@ -49,7 +49,7 @@ class BenchmarkOptionsTest {
     void theTableOfEverythingHasItsOwnLoadsAndShortWindows() {
         BenchmarkOptions options = parse("--all", "--rounds", "1");
         assertEquals(Mode.ALL, options.mode());
-        assertEquals(Duration.ofSeconds(4), options.measured());
+        assertEquals(Duration.ofSeconds(1), options.measured());
         assertEquals(1, options.rounds());
     }
 
@@ -71,8 +71,10 @@ class BenchmarkOptionsTest {
                 "--only delete-100",
                 "--only get",
                 "--only get-100,",
-                "--all --only get-100",
-                "--all --servers zookit",
+                "--all --only children-0",
+                "--profile --only restart@3",
+                "--load --only get-100",
+                "--distribution nameless",
                 "--unheard-of"
             })
     void unknownArgumentsAreRejected(String words) {

@@ -1,65 +1,78 @@
 package io.zookit.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.benchmarks.LeaderCrash.Outage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SummaryTableTest {
-    private static final MeasuredLoad SETS =
-            MeasuredLoad.of(Scenario.parse("set-100")).titled("set");
-    private static final MeasuredLoad ALONE =
-            MeasuredLoad.of(Scenario.parse("set-100-1x1")).titled("alone");
-
-    private final SummaryTable table = new SummaryTable("own", "other", ALONE);
+    private static final List<String> SERVERS = List.of("zookit", "apache", "null");
 
     @Test
-    void aLoadHasRatiosOfMediansForOneServerAndForThree() {
+    void aRowHasMediansAndRatiosForEachFigure() {
+        SummaryRow row = row("get-100");
+        SummaryTable table = new SummaryTable(SERVERS, List.of(row));
         for (double factor : new double[] {1, 50, 2}) {
-            table.addOfOne(SETS, "own", result(4_000 * factor, 2, 0, 0.1));
-            table.addOfOne(SETS, "other", result(1_000 * factor, 25, 0, 0.1));
+            table.add(row, "zookit", result(4_000 * factor, 2, 0.1));
+            table.add(row, "apache", result(1_000 * factor, 25, 0.1));
+            table.add(row, "null", result(8_000 * factor, 1, 0.9));
         }
-        table.addOfThree(SETS, "other", result(100, 600, 0, 0.1));
-        table.addOfThree(SETS, "own", result(250, 250, 0, 0.1));
-        assertEquals("| set | 4.0 | 12.5 | 2.0 | 2.5 | 2.4 | 250 |", line(0));
+        assertEquals("""
+                | workload | figure | zookit | apache | null | ratio to apache | ratio to null | target |
+                |---|---|---:|---:|---:|---:|---:|---|
+                | get 100 B | op/s | 8,000 | 2,000 | 16,000* | 4.00 | 0.500 |  |
+                |  | CPU us/op | 2.00 | 25.0 | 1.00 | 0.080 | 2.00 |  |
+                """, table.print());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 900, met", "150, 190, near null", "150, 200, missed"})
+    void aThroughputTargetIsAMinimum(double own, double floor, String verdict) {
+        SummaryRow row = row("sessions");
+        SummaryTable table = new SummaryTable(SERVERS, List.of(row));
+        table.add(row, "zookit", result(own, 1, 0));
+        table.add(row, "apache", result(100, 1, 0));
+        table.add(row, "null", result(floor, 1, 0));
+        assertTrue(table.print().contains("| at least 2.0: " + verdict + " |"), table::print);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, 100, met", "700, 600, near null", "700, 500, missed"})
+    void aTimeTargetIsAMaximum(double own, double floor, String verdict) {
+        SummaryRow row = row("restart@3");
+        SummaryTable table = new SummaryTable(SERVERS, List.of(row));
+        table.addMillis(row, "zookit", own);
+        table.addMillis(row, "apache", 1_000);
+        table.addMillis(row, "null", floor);
+        assertTrue(table.print().contains("| at most 0.6: " + verdict + " |"), table::print);
     }
 
     @Test
-    void driverLimitedThroughputIsALowerBoundOrOmitted() {
-        table.addOfOne(SETS, "own", result(300, 1, 0, 0.9));
-        table.addOfOne(SETS, "other", result(100, 1, 0, 0.1));
-        table.addOfThree(SETS, "own", result(300, 1, 0, 0.1));
-        table.addOfThree(SETS, "other", result(100, 1, 0, 0.9));
-        assertEquals("| set | 3.0+ | 1.0 | 1.0 | - | 1.0 | 1.0 |", line(0));
+    void everyTargetBelongsToARowOfTheGroup() {
+        List<SummaryRow> rows = SummaryRow.parseAll("targets");
+        SummaryTable table = new SummaryTable(SERVERS, rows);
+        rows.forEach(row -> SERVERS.forEach(server -> table.add(row, server, result(1, 1, 0))));
+        assertEquals(
+                11, table.print().lines().filter(line -> line.contains("| at ")).count());
     }
 
     @Test
-    void withOneInFlightTheLatenciesOfBothAreShown() {
-        table.addOfOne(ALONE, "own", result(1, 90, 310.4, 0.1));
-        table.addOfOne(ALONE, "other", result(1, 180, 1_200, 0.1));
-        table.addOfThree(ALONE, "own", result(1, 400, 406, 0.1));
-        table.addOfThree(ALONE, "other", result(1, 800, 631, 0.1));
-        assertEquals("| alone | 310 us, Other's 1,200 | 2.0 | 90.0 | 406 us, Other's 631 | 2.0 | 400 |", line(0));
+    void aNameSelectsTheServersAndTheirState() {
+        SummaryRow row = row("cold-set-100@3");
+        assertEquals("set 100 B, three servers, after startup", row.title());
+        assertEquals(3, row.members());
+        assertEquals(SummaryRow.Kind.COLD, row.kind());
+        assertEquals(1, row("children-100").members());
     }
 
-    @Test
-    void outagesComeLastAndBelongToThreeServers() {
-        table.addOfOne(SETS, "own", result(1, 1, 1, 0.1));
-        table.add("own", new Outage(100, 900));
-        table.add("own", new Outage(120, 1_000));
-        table.add("other", new Outage(670, 2_100));
-        assertEquals("| leader killed to next acknowledged write | | | | 110 ms, Other's 670 | | |", line(1));
-        assertEquals("| killed member serves again, from its launch | | | | 950 ms, Other's 2,100 | | |", line(2));
+    private static SummaryRow row(String name) {
+        return SummaryRow.parseAll(name).get(0);
     }
 
-    /** A row, the first one 0. */
-    private String line(int number) {
-        List<String> lines = table.print().lines().toList();
-        return lines.get(number + 2);
-    }
-
-    private static LoadResult result(double throughput, double cpu, double p50, double driver) {
-        return new LoadResult(100, throughput, cpu, 3.5, p50, 20, 30, 40, driver);
+    private static LoadResult result(double throughput, double cpu, double driver) {
+        return new LoadResult(100, throughput, cpu, 3.5, 10, 20, 30, 40, driver);
     }
 }

@@ -1,0 +1,165 @@
+package io.zookit.benchmarks;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A workload of the summary table.
+ *
+ * @param name the name that {@code --only} selects, such as {@code sessions} or {@code set-100@3}
+ * @param title the description in the table
+ * @param members the number of servers
+ * @param kind how the servers are prepared
+ * @param window runs one measurement; {@code null} for the rows that kill a leader
+ * @param figures the figures to report
+ */
+record SummaryRow(
+        String name, String title, int members, Kind kind, MeasuredLoad.@Nullable Window window, List<Figure> figures) {
+    /** The rows that have a performance target. */
+    static final String TARGETS = "sessions,watches,children-100,children-10000,discovery,"
+            + "set-100@3,set-100-1x1@3,sessions@3,cold-set-100@3,restart@3";
+
+    /** The other rows of the complete table. */
+    static final String BASICS =
+            "get-100,set-100,set-1k,sequential-100,mixed-100,multi-100,set-100-1x1,get-100@3,failover@3";
+
+    private static final String ENSEMBLE_SUFFIX = "@3";
+    private static final String COLD_PREFIX = "cold-";
+    private static final Pattern CHILDREN = Pattern.compile("children-(\\d{1,6})");
+    private static final int ENSEMBLE_SIZE = 3;
+    private static final int WATCHERS = 1_000;
+    private static final int DISCOVERY_CLIENTS = 500;
+    private static final int DISCOVERY_CHILDREN = 5_000;
+    private static final int LARGE_DIRECTORY = 1_000;
+    private static final Duration LEAD_IN = Duration.ofMillis(200);
+    private static final Duration COLD_LEAD_IN = Duration.ofSeconds(1);
+    private static final List<Figure> RATE = List.of(Figure.THROUGHPUT, Figure.CPU);
+
+    /** The state of the servers during a measurement. */
+    enum Kind {
+        /** Warmed up, and kept running between rounds. */
+        WARM,
+        /** Started for each round. */
+        COLD,
+        /** The time until a killed leader serves again. */
+        RESTART,
+        /** The time without writes after the leader is killed. */
+        FAILOVER
+    }
+
+    /**
+     * Parses a comma-separated list of rows, which may include the groups {@code targets} and {@code basics}.
+     *
+     * @throws IllegalArgumentException if a name is unknown
+     */
+    static List<SummaryRow> parseAll(String names) {
+        String expanded = names.replace("targets", TARGETS).replace("basics", BASICS);
+        return Stream.of(expanded.split(",", -1))
+                .distinct()
+                .map(SummaryRow::parse)
+                .toList();
+    }
+
+    private static SummaryRow parse(String name) {
+        if (name.equals("restart@3")) {
+            return crash(name, "killed member serves again", Kind.RESTART);
+        }
+        if (name.equals("failover@3")) {
+            return crash(name, "leader killed to next acknowledged write", Kind.FAILOVER);
+        }
+        boolean isEnsemble = name.endsWith(ENSEMBLE_SUFFIX);
+        boolean isCold = name.startsWith(COLD_PREFIX);
+        SummaryRow load = load(
+                name.substring(
+                        isCold ? COLD_PREFIX.length() : 0, name.length() - (isEnsemble ? ENSEMBLE_SUFFIX.length() : 0)),
+                isCold ? COLD_LEAD_IN : LEAD_IN);
+        return new SummaryRow(
+                name,
+                load.title + (isEnsemble ? ", three servers" : "") + (isCold ? ", after startup" : ""),
+                isEnsemble ? ENSEMBLE_SIZE : 1,
+                isCold ? Kind.COLD : Kind.WARM,
+                load.window,
+                load.figures);
+    }
+
+    private static SummaryRow load(String name, Duration leadIn) {
+        Matcher children = CHILDREN.matcher(name);
+        if (children.matches()) {
+            ListedDirectory directory = new ListedDirectory(Integer.parseInt(children.group(1)));
+            boolean isLarge = directory.children() > LARGE_DIRECTORY;
+            return warm(
+                    String.format(Locale.ROOT, "getChildren of %,d", directory.children()),
+                    (target, measured) ->
+                            ListingLoad.list(target, directory, isLarge ? 8 : 32, isLarge ? 2 : 16, leadIn, measured),
+                    RATE);
+        }
+        return switch (name) {
+            case "sessions" ->
+                warm(
+                        "open and close a session",
+                        (target, measured) -> SessionStorm.run(target, leadIn, measured),
+                        RATE);
+            case "watches" ->
+                warm(
+                        "watch event to one of 1,000 watchers",
+                        (target, measured) -> WatchFanOut.run(target, WATCHERS, leadIn, measured),
+                        RATE);
+            case "discovery" ->
+                warm(
+                        "service discovery: all 500 clients current",
+                        (target, measured) -> ListingLoad.discover(
+                                target, new ListedDirectory(DISCOVERY_CHILDREN), DISCOVERY_CLIENTS, leadIn, measured),
+                        List.of(Figure.MILLIS, Figure.CPU_MILLIS));
+            default -> scenario(Scenario.parse(name), leadIn);
+        };
+    }
+
+    private static SummaryRow scenario(Scenario scenario, Duration leadIn) {
+        boolean isSerial = scenario.connections() * scenario.inFlight() == 1;
+        return warm(
+                scenario.title().replace(", 32x16", "").replaceFirst(", 1x1$", ", one in flight"),
+                (target, measured) -> LoadDriver.run(new LoadPlan(
+                        isSerial ? List.of(follower(target)) : target.addresses(),
+                        target.processes(),
+                        scenario,
+                        0,
+                        scenario.znodesInFlight(),
+                        leadIn,
+                        measured)),
+                isSerial ? List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU) : RATE);
+    }
+
+    /** Selects a follower, because a single client's latency depends on the role of its server. */
+    private static InetSocketAddress follower(LoadTarget target) throws IOException {
+        boolean firstLeads = target.addresses().size() > 1
+                && FourLetterClient.ask(target.address(0), "srvr").contains("Mode: leader");
+        return target.address(firstLeads ? 1 : 0);
+    }
+
+    private static SummaryRow warm(String title, MeasuredLoad.Window window, List<Figure> figures) {
+        return new SummaryRow(title, title, 1, Kind.WARM, window, figures);
+    }
+
+    private static SummaryRow crash(String name, String title, Kind kind) {
+        return new SummaryRow(name, title, ENSEMBLE_SIZE, kind, null, List.of(Figure.MILLIS));
+    }
+
+    /**
+     * Returns the load of this row.
+     *
+     * @throws IllegalArgumentException if the row kills a leader instead
+     */
+    MeasuredLoad load() {
+        if (window == null) {
+            throw new IllegalArgumentException(name + " is not a continuous load");
+        }
+        return new MeasuredLoad(title, window);
+    }
+}
