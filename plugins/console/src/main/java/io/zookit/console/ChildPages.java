@@ -34,7 +34,7 @@ final class ChildPages {
     private static final class Names {
         private final String[] all;
         /**
-         * Distinguishes this list from one with other names. A list that is too long to cache is reloaded every time,
+         * A number that identifies the content of this list. A list that is too long to cache is reloaded every time,
          * so only its length is used.
          */
         private final int number;

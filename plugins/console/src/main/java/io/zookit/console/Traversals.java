@@ -60,7 +60,7 @@ final class Traversals {
         return running;
     }
 
-    /** Never evicts the traversal that was used last. */
+    /** Evicts the least recently used traversals, but never the most recent one. */
     private void evictOldest() {
         long bytes = last.values().stream()
                 .mapToLong(running -> running.traversal().heldBytes())

@@ -69,7 +69,7 @@ final class UpdateHandler {
                 OK, Map.of("Content-Type", done.headers().get("Content-Type"), "Set-Cookie", cookie), done.body());
     }
 
-    /** With the parameter {@code own}, only the user has access to the new znode; otherwise everyone has. */
+    /** Creates a znode. With the parameter {@code own}, only the user has access to it; otherwise everyone has. */
     private static PageAnswer create(Znodes znodes, PageRequest request) {
         String path = QueryHandler.path(request.parameters());
         List<Acl> acl = request.parameters().containsKey("own")

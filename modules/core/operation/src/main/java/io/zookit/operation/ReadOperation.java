@@ -46,8 +46,8 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
     }
 
     /**
-     * Returns the size by which a request may be refused. An operation that can be refused for its size excludes the
-     * znodes that the caller may not read, so that a refusal does not reveal how large they are.
+     * Returns the response size that is checked against the limits. An operation that can be refused for its size
+     * excludes the znodes that the caller may not read, so that a refusal does not reveal how large they are.
      */
     default long readableBytes(R request, ReadContext context) {
         return answerBytes(request, context);

@@ -49,8 +49,9 @@ public record RequestLimits(
     }
 
     /**
-     * Checks whether a client may restore a watch from an earlier connection. All watches that fit there must fit here,
-     * in any order. The last one may have been persistent, which counts twice, so the limit may be exceeded by one.
+     * Checks whether a client may restore a watch from an earlier connection. All watches that were within the limit on
+     * that connection must be accepted, in any order. The last one may have been persistent, which counts twice, so the
+     * limit may be exceeded by one.
      */
     ErrorCode mayWatchAgain(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
         long has = watches.watchCount(caller);

@@ -113,7 +113,8 @@ public final class Session<C> {
     }
 
     /**
-     * Takes the session away from every connection that has served it so far, including closed ones whose requests are still queued.
+     * Revokes the session from every connection that has served it so far, including closed ones whose requests are
+     * still queued.
      *
      * @return the current connection, which the caller must close; {@code null} if there is none
      */

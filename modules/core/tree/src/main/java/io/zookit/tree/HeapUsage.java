@@ -98,7 +98,10 @@ final class HeapUsage {
         }
     }
 
-    /** An array larger than half a region is humongous and gets whole regions. Smaller ones share a region with as many as fit. */
+    /**
+     * Returns the memory that an array occupies in a heap with regions. An array larger than half a region is humongous
+     * and gets whole regions. Smaller arrays share a region.
+     */
     private static long occupiedBytes(long bytes, long regionBytes) {
         return bytes > regionBytes / 2 ? (bytes + regionBytes - 1) & -regionBytes : regionBytes / (regionBytes / bytes);
     }

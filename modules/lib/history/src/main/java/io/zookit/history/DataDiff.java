@@ -195,7 +195,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
             return hunk.get(paired ? other : index).text();
         }
 
-        /** Cuts a long line down to the part around its first difference, which keeps one-line JSON readable. */
+        /** Truncates a long line to the part around its first difference, which keeps one-line JSON readable. */
         private String shortened(String line, String other) {
             long charsMax = (long) linesMax * CHARS_PER_LINE;
             if (Math.max(line.length(), other.length()) <= charsMax) {

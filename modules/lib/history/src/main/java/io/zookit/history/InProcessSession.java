@@ -24,7 +24,10 @@ final class InProcessSession implements AutoCloseable {
     /** A response: its error code, or 0, and the bytes after the header. */
     record Response(int error, JuteReader body) {}
 
-    /** Bounded by the requests that the caller has outstanding. An empty frame marks the end of the connection. */
+    /**
+     * The received frames. Their number is bounded by the caller's outstanding requests. An empty frame marks the end
+     * of the connection.
+     */
     private final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
 
     private final Connection connection;

@@ -17,14 +17,14 @@ import java.util.HexFormat;
  * a segment of any size is indexed without an external merge sort.
  */
 final class IndexKeys {
-    /** Changes when the layout does. An index of another version is rebuilt. */
+    /** The version of the index layout. An index of another version is rebuilt. */
     static final String VERSION = "1 ";
 
     static final String RUN = "r";
     static final String SUMMARY = "s";
     static final String TIME = "t";
 
-    /** Stands for the path of a closeSession that does not list its ephemeral znodes. */
+    /** The placeholder path for a closeSession that does not list its ephemeral znodes. */
     static final String UNLISTED = "?";
 
     static final char PATH_END = '\0';

@@ -10,7 +10,7 @@ import java.util.List;
  * A transaction is truncated only if it exceeds the limits by itself.
  */
 public final class NewestChanges implements History.Listener {
-    /** Covers the fields of a change in a response. */
+    /** The estimated size of one change in a response. */
     private static final int CHANGE_BYTES = 1024;
 
     private final int countMax;

@@ -24,7 +24,7 @@ final class EncryptedKeys {
     private static final String SCRYPT = "1.3.6.1.4.1.11591.4.11";
     private static final String DEFAULT_DERIVATION = "PBKDF2WithHmacSHA1";
 
-    /** By the object identifier of the pseudorandom function. */
+    /** The key derivation algorithms, by the object identifier of their pseudorandom function. */
     private static final Map<String, String> DERIVATIONS = Map.of(
             "1.2.840.113549.2.7", DEFAULT_DERIVATION,
             "1.2.840.113549.2.8", "PBKDF2WithHmacSHA224",

@@ -66,7 +66,7 @@ public final class JsonWriter {
         return json.writtenBytes;
     }
 
-    /** Surrogates are escaped, so the text can be split anywhere. */
+    /** Flushes the buffer if it exceeds a length. Surrogates are escaped, so the text can be split anywhere. */
     private void flushAbove(int chars) {
         if (out == null || text.length() <= chars) {
             return;
@@ -149,7 +149,10 @@ public final class JsonWriter {
         text.append('"');
     }
 
-    /** Surrogates are always escaped, because an unpaired one cannot be encoded as UTF-8. */
+    /**
+     * Returns whether a character must be escaped. Surrogates always are, because an unpaired one cannot be encoded as
+     * UTF-8.
+     */
     private boolean needsEscape(char character) {
         return character < ' '
                 || Character.isSurrogate(character)

@@ -102,7 +102,10 @@ final class Conversion {
         }
     }
 
-    /** Only this method references the source tree, so it can be garbage-collected before the copy is read. */
+    /**
+     * Writes the copy. Only this method references the source tree, so the tree can be garbage-collected before the
+     * copy is read.
+     */
     private Written write(Storage source) {
         StoredState state = StoredState.of(source);
         state.remarks().forEach(remark -> out.println("note: " + remark));

@@ -41,7 +41,7 @@ final class DataLimitCheck {
                     Problem.Severity.NOTE,
                     "the data was not compared with limits.dataBytes: " + unreadable.getMessage()));
         } catch (OutOfMemoryError tooLarge) {
-            // The tool has the server's heap, and the partly loaded tree is garbage by now.
+            // The tool has the same heap size as the server. The partly loaded tree can be garbage-collected by now.
             return Optional.of(
                     Problem.warning("the data does not fit into a heap of " + heap.maxBytes() + " bytes." + REMEDY));
         }

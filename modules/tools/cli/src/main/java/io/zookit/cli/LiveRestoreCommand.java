@@ -88,7 +88,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                 out.println("Nothing was changed. Add --yes to write the changes.");
                 return Main.EXIT_FINDINGS;
             }
-            // Without changes too: an interrupted run may have left the sequence counters too low.
+            // Run even if nothing has changed, because an interrupted run may have left the sequence counters too low.
             Tally done = new Tally(null);
             notes = plan.changes > 0 || yes ? restore.run(source, mode, false, done) : notes;
             out.println(

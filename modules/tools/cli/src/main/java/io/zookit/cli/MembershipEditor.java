@@ -41,7 +41,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                 line.clientAddress().or(line::secureClientAddress).orElseThrow());
         EnsembleConfig config = config(status);
         ServerLine existing = config.servers().get(id);
-        // Fails before the first change if a group is required.
+        // Validate first, so that a missing group fails before anything is changed.
         EnsembleConfig result = line.voter() ? grouping.apply(config.with(line)) : config.with(line);
         if (existing == null && line.voter() && hasCaughtUp(status, id)) {
             // The server is already following without a vote.
@@ -84,7 +84,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     private EnsembleStatus giveVote(EnsembleStatus before, long id, UnaryOperator<EnsembleConfig> grouping)
             throws InterruptedException {
         EnsembleStatus status = before;
-        // Fails before the wait if a group is required.
+        // Validate first, so that a missing group fails before the wait.
         promoted(status, id, grouping);
         if (!force && !hasCaughtUp(status, id)) {
             out.println("Waiting for server " + id + " to catch up.");

@@ -64,7 +64,7 @@ final class Batch {
         return entries;
     }
 
-    /** Includes the file position, so that client data cannot be mistaken for a batch. */
+    /** Computes the checksum. It includes the file position, so that client data cannot be mistaken for a batch. */
     static int checksum(ByteBuffer bytes, long offset) {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes.duplicate());

@@ -221,7 +221,7 @@ final class JournalLog implements TransactionLog {
         }
     }
 
-    /** Fixed width, so that the order of names is the order of zxids. */
+    /** Returns the file name for a zxid. Names have a fixed width, so they sort in zxid order. */
     private static String name(long zxid) {
         return PREFIX + String.format("%016x", zxid);
     }

@@ -83,7 +83,7 @@ final class JournalSnapshots implements SnapshotStore {
         return oldest;
     }
 
-    /** Fixed width, so that the order of names is the order of zxids. */
+    /** Returns the file name for a zxid. Names have a fixed width, so they sort in zxid order. */
     private static String name(long zxid) {
         return PREFIX + String.format("%016x", zxid);
     }

@@ -125,7 +125,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         });
     }
 
-    /** After {@link #end} there is no temporary file to remove. */
+    /** Removes the temporary file, unless {@link #end} has completed the snapshot. */
     @Override
     public void close() {
         writing(() -> {

@@ -64,8 +64,8 @@ public final class ForwardedWrites implements WritePath {
     }
 
     /**
-     * Closes the connection of a request that cannot be forwarded: it was decoded while this server led, so that its raw bytes were not kept, or the
-     * leader lacks its protocol extension.
+     * Closes the connection of a request that cannot be forwarded. Either its raw bytes were not kept, because it was
+     * decoded while this server was the leader, or the leader lacks its protocol extension.
      */
     private void drop(ClientConnection connection, Request request) {
         connection.abandon();

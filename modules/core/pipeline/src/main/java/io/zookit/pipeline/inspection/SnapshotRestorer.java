@@ -29,7 +29,7 @@ final class SnapshotRestorer {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRestorer.class);
     /** The maximum number of znode comparisons in one task of the state thread. */
     private static final int COMPARISONS_PER_TASK = 2_000;
-    /** One pass restores, one verifies, and the others undo concurrent client writes. */
+    /** The maximum number of passes. One pass restores, one verifies, and the others undo concurrent client writes. */
     private static final int PASSES_MAX = 5;
     /** The fraction of the heap that the current and the restored tree may use together. */
     private static final double HEAP_SHARE = 0.8;

@@ -87,7 +87,10 @@ public final class PrepareStage {
         }
     }
 
-    /** New identities must not apply to requests that the client sent before them, and the response needs a lease like any other. */
+    /**
+     * Applies an authentication result after the client's earlier requests, which must not see the new identities. Like
+     * any other response, this one needs a session lease.
+     */
     private void authenticateInOrder(Authentication result) {
         ClientConnection connection = result.connection();
         boolean isNext = connection.waitingCount() == 0

@@ -53,7 +53,7 @@ public final class MemberController implements MemberControl {
     public ErrorCode transferLeadership(long target, Caller caller) {
         LOG.info("Leader transfer to server {} requested by {}", target, name(caller));
         lastTransfer = "pending";
-        // In a task of its own, so that the consensus is not called while the response is being written.
+        // Use a separate task, so that the consensus is not called while the response is being written.
         tasks.addAndSchedule(() -> consensus.transferLeadership(
                 target,
                 result ->
@@ -75,7 +75,7 @@ public final class MemberController implements MemberControl {
         return ErrorCode.OK;
     }
 
-    /** Also closes the connections whose session is still being created or resumed. */
+    /** Closes the client connections, including those whose session is still being created or resumed. */
     private void closeClients() {
         for (ClientConnection connection : connections.get()) {
             if (role.isDraining() && connection.hasRequestedSession() && !connection.isAdministrative()) {

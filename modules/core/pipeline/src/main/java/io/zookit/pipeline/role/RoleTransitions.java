@@ -149,9 +149,10 @@ public final class RoleTransitions implements TimedTask {
     }
 
     /**
-     * Returns whether the log proves which connections still own their sessions (see {@link SessionMoves}). That needs session fencing in the last
-     * role and in this one, and no epoch between them whose leader is unknown. It also needs a new epoch: a leader that never stopped leading may
-     * still execute requests that it received over the lost link.
+     * Returns whether the log shows every session move, and thus which connections still own their sessions (see
+     * {@link SessionMoves}). This requires session fencing in both the previous and the new role, with no unknown
+     * leader in between. It also requires a new epoch, because a leader that stayed in its epoch may still execute
+     * requests that it received over the lost connection.
      */
     private boolean knowsAllMoves(long epoch, OptionalLong previousEpoch) {
         return lastRoleFenced && epoch > lastEpoch && previousEpoch.equals(OptionalLong.of(lastEpoch));

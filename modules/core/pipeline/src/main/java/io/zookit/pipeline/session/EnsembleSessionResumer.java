@@ -65,7 +65,10 @@ public final class EnsembleSessionResumer implements SessionResumer {
         }
     }
 
-    /** With local sessions, an unknown id is probably a local session that has ended, and refusing it must not cost a transaction. */
+    /**
+     * Returns whether a session is moved by a transaction. With local sessions enabled, an unknown id is probably a
+     * local session that has ended, and is rejected without a transaction.
+     */
     private boolean movesByTransaction(long sessionId, @Nullable Session<ClientConnection> local) {
         if (!role.fencesSessions()) {
             return false;

@@ -386,7 +386,7 @@ public final class SessionLifecycle {
             }
             session.markClosing();
             if (session.connection() != null) {
-                // A response from now on would make the client believe that its session lives.
+                // A later response would lead the client to assume that its session is alive.
                 SessionLeases.revoke(session.connection());
             }
             statistics.countSessionExpired();

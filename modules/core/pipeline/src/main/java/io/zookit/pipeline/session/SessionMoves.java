@@ -111,7 +111,7 @@ public final class SessionMoves {
         if (!moved || session == null) {
             sessions.refuse(connection, sessionId);
         } else if (role.leads() && !leader.ownsLocally(sessionId)) {
-            // A later move to a learner has been proposed, and writes from here would follow it.
+            // A later move to a learner has been proposed, and this connection's writes would be ordered after it.
             replies.close(connection);
         } else {
             session.timeoutMillis(request.timeoutMillis());

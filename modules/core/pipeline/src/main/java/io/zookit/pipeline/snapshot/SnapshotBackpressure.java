@@ -8,7 +8,10 @@ package io.zookit.pipeline.snapshot;
 final class SnapshotBackpressure {
     static final long DELAY_MILLIS_MAX = 500;
 
-    /** Requests are delayed from this fraction of the limit. The rest is for the writes that are already in flight. */
+    /**
+     * Requests are delayed once this fraction of the limit is used. The rest is for the writes that are already in
+     * flight.
+     */
     private static final int THRESHOLD_DIVISOR = 4;
 
     private boolean isBehind;
