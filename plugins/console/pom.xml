@@ -68,6 +68,12 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-protocol-keeper</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-auth-digest</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>

@@ -10,7 +10,8 @@ import java.util.Map;
 
 /**
  * Performs one step of a recursive delete. The browser repeats the request until the subtree is gone, so it can show
- * progress and cancel, and the server keeps no state between requests.
+ * progress and cancel, and the server keeps no state between requests. If possible, one step deletes the whole subtree
+ * atomically ({@link AtomicDeletion}).
  */
 final class SubtreeDeletion {
     private static final int BATCH = 256;
@@ -45,13 +46,24 @@ final class SubtreeDeletion {
             Znodes.check(attempt, delete);
             return Map.of("deleted", 1, "done", true);
         }
+        int count = confirmedSize(znodes, top, confirmed);
+        if (AtomicDeletion.attempt(znodes, top, version, confirmed)) {
+            return Map.of("deleted", count, "done", true);
+        }
+        // The attempt also fails if the subtree has just outgrown the confirmed size.
+        confirmedSize(znodes, top, confirmed);
+        return new SubtreeDeletion(znodes).run(top);
+    }
+
+    /** Returns the number of znodes in a subtree, which must not exceed the confirmed number. */
+    private static int confirmedSize(Znodes znodes, String top, int confirmed) {
         int count = znodes.subtreeSize(top);
         if (count > confirmed) {
             throw new RefusedException(
                     RefusedException.CONFLICT,
                     top + " now contains " + count + " znodes, but deleting " + confirmed + " was confirmed");
         }
-        return new SubtreeDeletion(znodes).run(top);
+        return count;
     }
 
     private Map<String, Object> run(String top) {

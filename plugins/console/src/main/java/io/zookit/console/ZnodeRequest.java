@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ZnodeRequest(OpCode operation, String path, byte[] body) {
     static final int ANY_VERSION = -1;
 
+    private static final int REMOVE_RECURSIVE = 503;
     private static final int SMALL_BYTES = 128;
 
     /** Returns a read request that sets no watch. */
@@ -58,6 +59,19 @@ record ZnodeRequest(OpCode operation, String path, byte[] body) {
         JuteWriter body = begin(path);
         body.writeInt(version);
         return new ZnodeRequest(OpCode.DELETE, path, body.toByteArray());
+    }
+
+    /** Returns a multi that checks the version of a znode and deletes its subtree; see {@link AtomicDeletion}. */
+    static ZnodeRequest deleteSubtree(String path, int version, int znodesMax) {
+        JuteWriter body = new JuteWriter(SMALL_BYTES);
+        writeMultiHeader(body, OpCode.CHECK.code(), false);
+        body.writeString(path);
+        body.writeInt(version);
+        writeMultiHeader(body, REMOVE_RECURSIVE, false);
+        body.writeString(path);
+        body.writeInt(znodesMax);
+        writeMultiHeader(body, -1, true);
+        return new ZnodeRequest(OpCode.MULTI, path, body.toByteArray());
     }
 
     /**

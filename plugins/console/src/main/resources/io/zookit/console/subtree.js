@@ -30,7 +30,7 @@ export async function deleteSubtree(znode) {
   let deleted = 0;
   return ask(`Delete ${path} and its descendants?`, [
     element('p', {class: 'callout bad'}, 'This deletes ', element('strong', {}, plural(total, 'znode')),
-      ', including ephemeral ones. The deletion is not atomic: if you cancel it, the znodes deleted so far stay deleted.'),
+      ', including ephemeral ones. The deletion may take several steps: if you cancel it, the znodes deleted so far stay deleted.'),
     element('label', {}, element('span', {}, 'Type ', element('strong', {}, name), ' to confirm'),
       element('input', {name: 'name', required: true, autocomplete: 'off', spellcheck: 'false'})),
     growing, progress,

@@ -48,6 +48,10 @@ final class ConsoleServer implements AutoCloseable {
     }
 
     ConsoleServer(Path directory, boolean writes) {
+        this(directory, writes, true);
+    }
+
+    ConsoleServer(Path directory, boolean writes, boolean keeperProtocol) {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
@@ -58,6 +62,7 @@ final class ConsoleServer implements AutoCloseable {
                 .set("plugin.management", "port,console")
                 .set("management.console.users", ANN)
                 .set("management.console.writes", Boolean.toString(writes))
+                .set("protocol.keeper.enabled", Boolean.toString(keeperProtocol))
                 .build();
         server = ZookitServer.start(
                 config,

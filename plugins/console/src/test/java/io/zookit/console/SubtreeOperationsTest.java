@@ -115,7 +115,40 @@ class SubtreeOperationsTest {
     }
 
     @Test
-    void aLargeSubtreeSurvivesExportDeleteAndImport() {
+    void aRecursiveDeleteIsOneTransaction() {
+        StringBuilder lines = new StringBuilder("\t\t0" + OPEN);
+        for (int i = 0; i < 6_000; i++) {
+            lines.append(String.format("/n-%04d\t\t0", i)).append(OPEN);
+        }
+        importAll("/app", lines.toString());
+        create("/before");
+        assertPage(409, "now contains 6001 znodes", deleteAll("/app", 6_000));
+        Page step = assertPage(200, "\"done\":true", deleteAll("/app", 6_001));
+        assertEquals("6001", field("deleted", step));
+        create("/after");
+        assertEquals(404, ann.get(API + "count", "path", "/app").status());
+        // Each of the two requests first tries to delete only the top, which takes a zxid although it fails.
+        assertEquals(3, creationZxid("/after") - creationZxid("/before") - 1);
+    }
+
+    private long creationZxid(String path) {
+        return Long.decode(field("czxid", ann.get(API + "znode", "path", path)));
+    }
+
+    @Test
+    void aRecursiveDeleteFallsBackIfALeafDeniesDelete() {
+        create("/app", "/app/a", "/app/a/leaf");
+        assertPage(200, "", setAcl("/app/a/leaf", "world:anyone:r", 0));
+        assertEquals("3", field("deleted", assertPage(200, "\"done\":true", deleteAll("/app", 3))));
+    }
+
+    @Test
+    void aLargeSubtreeSurvivesExportDeleteAndImport(@TempDir Path directory) {
+        // Without the recursive remove, the delete takes several steps.
+        server.close();
+        server = new ConsoleServer(directory, true, false);
+        guest = server.guest();
+        ann = server.ann();
         StringBuilder lines = new StringBuilder("\tdG9w\t77" + OPEN);
         for (String parent : List.of("/a", "/a b", "/b\\u005c")) {
             lines.append(parent).append("\t-\t9000\tworld:anyone:cdra\tip:10.0.0.0/8:r\n");

@@ -95,6 +95,11 @@ public final class BlockingClient {
         return read(() -> client.children(path, watcher));
     }
 
+    /** See {@link Client#childrenWithData}. */
+    public ChildData childrenWithData(String path) {
+        return read(() -> client.childrenWithData(path));
+    }
+
     /** Sets the data of a znode and returns its new stat. */
     public Stat set(String path, byte @Nullable [] data, int version) {
         return await(client.set(path, data, version));

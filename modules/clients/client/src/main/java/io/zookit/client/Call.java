@@ -61,6 +61,12 @@ final class Call<T> {
     /** Whether the request is meaningful only on the current connection, and so is never resent. */
     boolean forThisConnection;
 
+    /** The {@link KeeperFeatures} without which the request is not sent, but fails with {@code UNIMPLEMENTED}. */
+    int requiredFeatures = KeeperFeatures.NONE;
+
+    /** Whether the request reads the feature flags. An error response then means that the server has none. */
+    boolean readsFeatures;
+
     /** Whether this is a read whose connection ended after a later write had been sent. Resent, it could return the effect of that write. */
     boolean overtaken;
     /** The client's chroot, for error messages; empty if it has none. */

@@ -15,11 +15,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -289,27 +291,41 @@ public final class Client implements AutoCloseable {
             throw new IllegalArgumentException("The limit must be positive, not " + znodesMax);
         }
         byte[] body = Requests.pathAndNumber(toServer(path), znodesMax);
-        return send(
-                        OpCode.GET_DATA,
-                        path,
-                        Requests.pathAndFlag(KeeperProtocol.FLAGS_PATH, false),
-                        KeeperProtocol::announcesRemoveRecursive)
+        return removeRecursive(path, body, true);
+    }
+
+    /** The flags are read each time, because they are withdrawn when a member that cannot execute the write joins the ensemble. */
+    private CompletableFuture<String> removeRecursive(String path, byte[] body, boolean mayRetry) {
+        return readFeatures(path).thenCompose(flags -> {
+            if ((flags & KeeperFeatures.REMOVE_RECURSIVE) == 0) {
+                throw new ClientException(
+                        ErrorCode.UNIMPLEMENTED, path, false, "The server cannot delete a subtree atomically: " + path);
+            }
+            Call<String> call = call(OpCode.DELETE, path, body, answer -> path);
+            call.number = KeeperProtocol.REMOVE_RECURSIVE;
+            call.requiredFeatures = KeeperFeatures.REMOVE_RECURSIVE;
+            // After a reconnect the request is not sent until the flags of the new connection have been read.
+            return send(call)
+                    .exceptionallyCompose(failure -> mayRetry && ClientException.is(failure, ErrorCode.UNIMPLEMENTED)
+                            ? removeRecursive(path, body, false)
+                            : CompletableFuture.failedFuture(failure));
+        });
+    }
+
+    /** Reads the feature flags of the connected server, and records them for its connection. */
+    private CompletableFuture<Integer> readFeatures(String path) {
+        Call<Integer> call =
+                call(OpCode.GET_DATA, path, Requests.pathAndFlag(KeeperProtocol.FLAGS_PATH, false), body -> {
+                    int flags = KeeperProtocol.featureFlags(body);
+                    session.features().set(flags);
+                    return flags;
+                });
+        call.readsFeatures = true;
+        return send(call)
                 .exceptionallyCompose(failure ->
                         ClientException.is(failure, ErrorCode.NO_NODE) || ClientException.is(failure, ErrorCode.NO_AUTH)
-                                ? CompletableFuture.completedFuture(false)
-                                : CompletableFuture.failedFuture(failure))
-                .thenCompose(announced -> {
-                    if (!announced) {
-                        throw new ClientException(
-                                ErrorCode.UNIMPLEMENTED,
-                                path,
-                                false,
-                                "The server cannot delete a subtree atomically: " + path);
-                    }
-                    Call<String> call = call(OpCode.DELETE, path, body, answer -> path);
-                    call.number = KeeperProtocol.REMOVE_RECURSIVE;
-                    return send(call);
-                });
+                                ? CompletableFuture.completedFuture(KeeperFeatures.NONE)
+                                : CompletableFuture.failedFuture(failure));
     }
 
     /**
@@ -330,6 +346,46 @@ public final class Client implements AutoCloseable {
     /** Returns the children of a znode. The watcher is notified when a child is next created or deleted. */
     public CompletableFuture<Children> children(String path, @Nullable Consumer<WatchEvent> watcher) {
         return read(OpCode.GET_CHILDREN2, path, Requests::children, Watches.Kind.CHILDREN, watcher);
+    }
+
+    /**
+     * Returns the children of a znode with their data and stats, and the names of those that this session may not read. Holds all of it in memory.
+     *
+     * <p>This takes one request if the server announces ClickHouse Keeper's list with stat and data. If it does not, if a child is unreadable, or if
+     * the response exceeds a limit, the children are read with pipelined requests. The result is then not atomic, and omits children that are
+     * deleted in the meantime. In both cases, requests that the caller sends before the future completes may take effect first.
+     */
+    public CompletableFuture<ChildData> childrenWithData(String path) {
+        return tryList(path, true, KeeperProtocol::childData)
+                .thenCompose(listed -> listed.isPresent()
+                        ? CompletableFuture.completedFuture(listed.get())
+                        : new ChildDataReader(this, path).start());
+    }
+
+    /**
+     * Returns the children of a znode with their stats if one request can read them, or empty if the caller has to use {@link #children}. The result
+     * is empty if the server does not announce ClickHouse Keeper's list with stat and data, if the znode or a child is unreadable, if the response
+     * exceeds a limit, or if the connection is lost after the request was sent. Requests that the caller sends before the future completes may take
+     * effect first.
+     */
+    public CompletableFuture<Optional<ChildStats>> tryChildrenWithStats(String path) {
+        return tryList(path, false, KeeperProtocol::childStats);
+    }
+
+    private <T> CompletableFuture<Optional<T>> tryList(String path, boolean withData, Call.Reading<T> reading) {
+        byte[] body = KeeperProtocol.listRequest(toServer(path), withData);
+        Supplier<CompletableFuture<Optional<T>>> list = () -> {
+            Call<T> call = call(OpCode.GET_CHILDREN2, path, body, reading);
+            call.number = KeeperProtocol.LIST_WITH_STAT_AND_DATA;
+            call.requiredFeatures = KeeperFeatures.LIST_WITH_STAT_AND_DATA;
+            // An error that is not specific to this operation recurs in the standard requests, which then report it.
+            return send(call)
+                    .thenApply(Optional::of)
+                    .exceptionallyCompose(failure -> ClientException.is(failure, ErrorCode.NO_NODE)
+                            ? CompletableFuture.failedFuture(failure)
+                            : CompletableFuture.completedFuture(Optional.empty()));
+        };
+        return session.features().areKnown() ? list.get() : readFeatures(path).thenCompose(flags -> list.get());
     }
 
     /** Sets the data of a znode and returns its new stat. */

@@ -108,6 +108,11 @@ final class ClientSession {
         }
     }
 
+    /** Returns the feature flags of the current connection. Thread-safe. */
+    KeeperFeatures features() {
+        return exchange.features();
+    }
+
     /** Returns the output buffer, which the driver sends and clears. */
     JuteWriter out() {
         return frames.out();

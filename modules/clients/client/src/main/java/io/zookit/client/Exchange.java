@@ -19,6 +19,7 @@ final class Exchange {
     private static final int SET_WATCHES_BYTES = 128 * 1024;
 
     private final PendingCalls calls = new PendingCalls();
+    private final KeeperFeatures features = new KeeperFeatures();
     private final Watchers watchers;
     private final SessionCredentials ticket;
     private final OutputBuffer frames;
@@ -57,6 +58,10 @@ final class Exchange {
         this.patienceMillis = patienceMillis;
     }
 
+    KeeperFeatures features() {
+        return features;
+    }
+
     /** Sends or queues a request. The session must not have ended. */
     void submit(Call<?> call, long now) {
         if (call.unwatching != null && isSettledHere(call, call.unwatching)) {
@@ -85,7 +90,8 @@ final class Exchange {
     }
 
     private void send(Call<?> call, long now) {
-        if (call.number == ChangesRequest.NUMBER && !ticket.tellsChanges()) {
+        if ((call.number == ChangesRequest.NUMBER && !ticket.tellsChanges())
+                || !features.include(call.requiredFeatures)) {
             callbacks.later(call.refused(ErrorCode.UNIMPLEMENTED));
             return;
         }
@@ -137,6 +143,8 @@ final class Exchange {
         // A server may reject a request without counting it as session activity.
         if (code == ErrorCode.OK) {
             timers.acknowledged(call.sentAt);
+        } else if (call.readsFeatures) {
+            features.set(KeeperFeatures.NONE);
         }
         if (call.undoing == null) {
             watchers.answered(call, code);
@@ -186,6 +194,7 @@ final class Exchange {
      */
     boolean lost(String why, long now) {
         open = false;
+        features.reset();
         boolean closed = false;
         for (Call<?> call : calls.lose(now + patienceMillis)) {
             if (call.operation == OpCode.CLOSE_SESSION) {

@@ -1,8 +1,17 @@
 package io.zookit.client;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
 import io.zookit.wire.WireFormatException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /**
  * Detects a ClickHouse Keeper server and implements the parts of its protocol that the client uses.
@@ -17,11 +26,12 @@ final class KeeperProtocol {
     static final String FLAGS_PATH = "/keeper/feature_flags";
     static final String VERSION_PATH = "/keeper/api_version";
     static final int REMOVE_RECURSIVE = 503;
+    static final int LIST_WITH_STAT_AND_DATA = 506;
 
     /** No other request is outstanding while the server is identified, so this xid cannot be confused. */
     static final int IDENTIFY_XID = 1;
 
-    private static final int REMOVE_RECURSIVE_MASK = 0x08;
+    private static final byte ALL_CHILDREN = 0;
     private static final int ATTEMPTS_PER_FALLBACK = 3;
 
     private enum Peer {
@@ -68,11 +78,59 @@ final class KeeperProtocol {
         peer = Peer.KEEPER;
     }
 
-    /** Reads the response to a getData of {@link #FLAGS_PATH}. */
-    static boolean announcesRemoveRecursive(JuteReader body) {
+    /** Decodes the response to a getData of {@link #FLAGS_PATH}; see {@link KeeperFeatures}. */
+    static int featureFlags(JuteReader body) {
         Data flags = Requests.data(body);
         byte[] bytes = flags.bytes();
-        return isVirtual(flags) && bytes != null && bytes.length > 0 && (bytes[0] & REMOVE_RECURSIVE_MASK) != 0;
+        if (!isVirtual(flags) || bytes == null) {
+            return KeeperFeatures.NONE;
+        }
+        byte[] first = Arrays.copyOf(bytes, 2);
+        return Byte.toUnsignedInt(first[0]) << Byte.SIZE | Byte.toUnsignedInt(first[1]);
+    }
+
+    /** Encodes a {@link #LIST_WITH_STAT_AND_DATA} request for all children and their stats, without a watch. */
+    static byte[] listRequest(String serverPath, boolean withData) {
+        JuteWriter body = new JuteWriter(serverPath.length() + 2 * Integer.BYTES);
+        body.writeString(serverPath);
+        body.writeBoolean(false);
+        body.writeByte(ALL_CHILDREN);
+        body.writeBoolean(true);
+        body.writeBoolean(withData);
+        return body.toByteArray();
+    }
+
+    /** Decodes the response to a {@link #listRequest} without data. */
+    static ChildStats childStats(JuteReader body) {
+        Children listed = Requests.children(body);
+        return new ChildStats(Collections.unmodifiableMap(stats(body, listed.names())), listed.stat());
+    }
+
+    /** Decodes the response to a {@link #listRequest} with data. */
+    static ChildData childData(JuteReader body) {
+        Children listed = Requests.children(body);
+        Map<String, Stat> stats = stats(body, listed.names());
+        readCount(body, listed.names());
+        Map<String, Data> children = new HashMap<>();
+        for (String name : listed.names()) {
+            byte[] bytes = body.readBuffer();
+            children.put(name, new Data(bytes == null ? new byte[0] : bytes, Objects.requireNonNull(stats.get(name))));
+        }
+        return new ChildData(Collections.unmodifiableMap(children), Set.of(), listed.stat());
+    }
+
+    private static Map<String, Stat> stats(JuteReader body, List<String> names) {
+        readCount(body, names);
+        Map<String, Stat> stats = new HashMap<>();
+        names.forEach(name -> stats.put(name, body.readStat()));
+        return stats;
+    }
+
+    private static void readCount(JuteReader body, List<String> names) {
+        int count = body.readInt();
+        if (count != names.size()) {
+            throw new WireFormatException("a list of " + names.size() + " children has details for " + count);
+        }
     }
 
     /** Distinguishes a server's own data from a znode that a user has created at the same path. */

@@ -1,10 +1,13 @@
 package io.zookit.backup;
 
 import io.zookit.client.AccessList;
-import io.zookit.client.Children;
 import io.zookit.client.DataTogether;
+import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +29,32 @@ interface BackupSource {
         void take(@Nullable T value);
     }
 
+    /**
+     * The children of a znode.
+     *
+     * @param stats the stat of every child, or empty if the server did not return them. If it did, every child is readable
+     */
+    record Listing(Collection<String> names, Map<String, Stat> stats) {
+        /** Returns the names without those that are known to be ephemeral. */
+        Iterator<String> withoutEphemerals() {
+            return names.stream()
+                    .filter(name -> {
+                        Stat stat = stats.get(name);
+                        return stat == null || !EphemeralOwner.isSession(stat.ephemeralOwner());
+                    })
+                    .toList()
+                    .iterator();
+        }
+    }
+
     void accessList(String path, Answer<AccessList> answer);
 
-    void children(String path, Answer<Children> answer);
+    /**
+     * Lists the children of a znode. Unlike the other responses, this one may arrive out of order, and after the events of later changes.
+     *
+     * @param expected the number of children in a recent stat
+     */
+    void children(String path, int expected, Answer<Listing> answer);
 
     void stat(String path, Answer<Stat> answer);
 

@@ -1,7 +1,7 @@
 package io.zookit.backup;
 
 import io.zookit.client.AccessList;
-import io.zookit.client.Children;
+import io.zookit.client.ChildStats;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.DataTogether;
@@ -12,6 +12,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Stat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -21,6 +22,8 @@ final class ClientSource implements BackupSource {
     private static final String DIGEST = "digest";
     /** Replaces a password hash that the server hides. */
     private static final String HIDDEN = ":x";
+    /** Larger lists are read without stats, which bounds the size of a response. */
+    private static final int CHILD_STATS_MAX = 100_000;
 
     private final Client client;
     private final Connection connection;
@@ -76,8 +79,18 @@ final class ClientSource implements BackupSource {
     }
 
     @Override
-    public void children(String path, Answer<Children> answer) {
-        ask(path, client.children(connection.toServer(path), null), answer);
+    public void children(String path, int expected, Answer<Listing> answer) {
+        String serverPath = connection.toServer(path);
+        CompletableFuture<Listing> listing = expected > CHILD_STATS_MAX
+                ? names(serverPath)
+                : client.tryChildrenWithStats(serverPath).thenCompose(listed -> listed.map(ChildStats::children)
+                        .map(stats -> CompletableFuture.completedFuture(new Listing(stats.keySet(), stats)))
+                        .orElseGet(() -> names(serverPath)));
+        ask(path, listing, answer);
+    }
+
+    private CompletableFuture<Listing> names(String serverPath) {
+        return client.children(serverPath, null).thenApply(children -> new Listing(children.names(), Map.of()));
     }
 
     @Override

@@ -16,6 +16,8 @@ import java.util.List;
  * on each child that may be new. Most servers deny that call for an unreadable znode, and the backup then fails. Older
  * servers return the stat, which shows whether the znode existed at the backup's zxid. A znode that has already been
  * deleted again cannot be detected.
+ *
+ * <p>If the list includes the stats, they replace the {@code exists} requests. It includes none if a child is unreadable.
  */
 final class HiddenZnodes {
     private static final int QUESTIONS_MAX = 100;
@@ -24,7 +26,7 @@ final class HiddenZnodes {
     /** No more znodes are checked while this many parents wait to be listed. */
     private static final int PARENTS_MAX = 1_000;
 
-    private record Parent(String path, long listedZxid) {}
+    private record Parent(String path, long listedZxid, int children) {}
 
     /** Children that have not been checked yet. */
     private record Names(Parent parent, Iterator<String> left) {}
@@ -61,7 +63,7 @@ final class HiddenZnodes {
      */
     void look(String path, long listedZxid, Stat stat) {
         if (stat.pzxid() > listedZxid && stat.numChildren() > 0) {
-            parents.add(new Parent(path, listedZxid));
+            parents.add(new Parent(path, listedZxid, stat.numChildren()));
             parentChars += path.length();
             goOn();
         }
@@ -84,10 +86,17 @@ final class HiddenZnodes {
     private void list(Parent parent) {
         listing++;
         parentChars -= parent.path().length();
-        source.children(parent.path(), children -> {
+        source.children(parent.path(), parent.children(), children -> {
             listing--;
-            if (children != null) {
+            if (children != null && children.stats().isEmpty()) {
                 lists.add(new Names(parent, children.names().iterator()));
+            } else if (children != null) {
+                children.stats().forEach((name, stat) -> {
+                    String path = ZnodePath.child(parent.path(), name);
+                    if (!isKnown(path)) {
+                        check(path, parent, stat);
+                    }
+                });
             }
             goOn();
             answered.run();
@@ -95,8 +104,7 @@ final class HiddenZnodes {
     }
 
     private void ask(String path, Parent parent) {
-        ConsistentCut.Known known = moment.find(path);
-        if (known != null && known.state() == State.PRESENT) {
+        if (isKnown(path)) {
             return;
         }
         questions++;
@@ -104,15 +112,25 @@ final class HiddenZnodes {
         source.stat(path, stat -> {
             questions--;
             questionChars -= path.length();
-            if (stat != null
-                    && stat.czxid() > parent.listedZxid()
-                    && stat.czxid() <= moment.zxid()
-                    && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
-                found.add(path);
+            if (stat != null) {
+                check(path, parent, stat);
             }
             goOn();
             answered.run();
         });
+    }
+
+    private boolean isKnown(String path) {
+        ConsistentCut.Known known = moment.find(path);
+        return known != null && known.state() == State.PRESENT;
+    }
+
+    private void check(String path, Parent parent, Stat stat) {
+        if (stat.czxid() > parent.listedZxid()
+                && stat.czxid() <= moment.zxid()
+                && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
+            found.add(path);
+        }
     }
 
     boolean hasRoom() {

@@ -63,6 +63,9 @@ final class InitialScan {
     /** The children of a znode that have not been read yet. */
     private record Names(Link parent, Iterator<String> left) {}
 
+    /** A znode whose children have yet to be listed. */
+    private record Parent(Link link, int children) {}
+
     /** A znode whose ACL and data length are known. */
     private record Sized(Link link, String path, AccessList list) {}
 
@@ -71,7 +74,7 @@ final class InitialScan {
     private final Found found;
 
     private final Deque<Names> names = new ArrayDeque<>();
-    private final Deque<Link> parents = new ArrayDeque<>();
+    private final Deque<Parent> parents = new ArrayDeque<>();
     private final Deque<Link> again = new ArrayDeque<>();
     /** Znodes whose data has yet to be read. */
     private final Deque<Sized> waiting = new ArrayDeque<>();
@@ -202,21 +205,24 @@ final class InitialScan {
         }
         found.znode(ZnodeRead.of(path, data, sized.list().entries()));
         if (stat.numChildren() > 0) {
-            parents.push(sized.link());
+            parents.push(new Parent(sized.link(), stat.numChildren()));
         }
     }
 
-    private void askChildren(Link link) {
+    private void askChildren(Parent parent) {
+        Link link = parent.link();
         String path = link.path();
         pathChars += path.length();
         questions++;
         lists++;
-        source.children(path, children -> {
+        source.children(path, parent.children(), children -> {
             questions--;
             lists--;
             pathChars -= path.length();
             if (children != null) {
-                names.push(new Names(link, children.names().iterator()));
+                // An ephemeral child is treated like one that did not exist yet: if a persistent znode replaces it, an
+                // event reports that.
+                names.push(new Names(link, children.withoutEphemerals()));
             }
             goOn();
         });

@@ -1,7 +1,6 @@
 package io.zookit.backup;
 
 import io.zookit.client.AccessList;
-import io.zookit.client.Children;
 import io.zookit.client.Data;
 import io.zookit.client.DataTogether;
 import io.zookit.client.WatchEvent;
@@ -251,8 +250,23 @@ final class BusyServer implements BackupSource {
     }
 
     @Override
-    public void children(String path, Answer<Children> answer) {
-        ask(path, node -> new Children(childrenOf(path), stat(path, node)), answer);
+    public void children(String path, int expected, Answer<Listing> answer) {
+        // Like the client's fallback, a list may be delivered after later responses and events.
+        boolean late = random.nextInt(4) == 0;
+        ask(path, node -> listing(path), late ? listing -> deliveries.add(() -> answer.take(listing)) : answer);
+    }
+
+    /** Half of the lists have stats, unless a child is unreadable. */
+    private Listing listing(String path) {
+        List<String> names = childrenOf(path);
+        Map<String, Stat> stats = new TreeMap<>();
+        if (random.nextBoolean() && !(path.equals("/") && nodes.containsKey(SECRET))) {
+            for (String name : names) {
+                String child = ZnodePath.child(path, name);
+                stats.put(name, stat(child, nodes.get(child)));
+            }
+        }
+        return new Listing(names, stats);
     }
 
     @Override

@@ -107,7 +107,7 @@ final class ClusterSubtree implements Subtree {
     @Override
     public Iterator<Entry> entries() {
         try {
-            return new Entries(SubtreeWalk.over(client, top, true));
+            return new Entries(SubtreeWalk.over(client, top, SubtreeWalk.Content.DATA_AND_ACL));
         } catch (ClientException failure) {
             if (failure.code() == ErrorCode.NO_NODE) {
                 return Collections.emptyIterator();

@@ -32,7 +32,8 @@ final class FindCommand extends MoreCommand {
 
     @Override
     void run(Shell shell) {
-        SubtreeWalk walk = SubtreeWalk.over(shell.client(), shell.path(path.isEmpty() ? shell.place() : path), false);
+        SubtreeWalk walk = SubtreeWalk.over(
+                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             boolean named = name == null || matches(name, node.name());

@@ -31,7 +31,8 @@ final class GrepCommand extends MoreCommand {
     void run(Shell shell) {
         Pattern wanted = compiled();
         boolean found = false;
-        SubtreeWalk walk = SubtreeWalk.over(shell.client(), shell.path(path.isEmpty() ? shell.place() : path), true);
+        SubtreeWalk walk = SubtreeWalk.over(
+                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.DATA);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             String text = node.data() == null ? null : Json.readable(node.data());

@@ -18,8 +18,8 @@ abstract class MoreCommand {
 
     /** Prints an error if a znode could not be read. The command continues. */
     static void unreadable(Shell shell, SubtreeWalk.Node node) {
-        if (node.refusal() != null) {
-            shell.err().println(ErrorMessages.of(node.refusal()));
+        if (node.error() != null) {
+            shell.err().println(ErrorMessages.of(node.error()));
         }
     }
 }

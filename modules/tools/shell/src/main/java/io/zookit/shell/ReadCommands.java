@@ -74,7 +74,9 @@ final class ReadCommands {
         if (watcher != null) {
             Client.await(shell.client().get(top, watcher));
         }
-        SubtreeWalk walk = SubtreeWalk.watching(shell.client(), top, watcher);
+        SubtreeWalk walk = watcher == null
+                ? SubtreeWalk.over(shell.client(), top, SubtreeWalk.Content.NONE)
+                : SubtreeWalk.listingEach(shell.client(), top, watcher);
         printPath(shell, arguments, top);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next().readable();

@@ -40,7 +40,8 @@ final class SizesCommand extends MoreCommand {
 
     @Override
     void run(Shell shell) {
-        SubtreeWalk walk = SubtreeWalk.over(shell.client(), shell.path(path.isEmpty() ? shell.place() : path), false);
+        SubtreeWalk walk = SubtreeWalk.over(
+                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.NONE);
         if (largest > 0) {
             printLargest(shell, walk);
             return;

@@ -1,7 +1,6 @@
 package io.zookit.shell;
 
-import io.zookit.client.AccessList;
-import io.zookit.client.Children;
+import io.zookit.client.ChildStats;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
@@ -15,31 +14,51 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over a subtree depth-first, with parents first and siblings in name order. Requests are pipelined, and only
- * the prefetched znodes and the names still to visit are held in memory. Znodes that are deleted during the traversal
- * are skipped.
+ * the prefetched znodes and the children still to visit are held in memory. The result is not a snapshot: a znode that
+ * is created or deleted during the traversal may or may not be returned.
+ *
+ * <p>If the server can list children with their stats, a leaf needs no getChildren request, and data is read in
+ * batches. The list does not supply the data, because its size would not be known in advance, and because the list does
+ * not distinguish null from empty data. Wherever the list is unavailable, each child is read with its own requests.
  */
 final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
-    private static final int AHEAD = 200;
-    /** Fewer znodes are prefetched with their data, which may be large. */
-    private static final int AHEAD_WITH_CONTENT = 16;
-    /** Bounds the total path length of the znodes that are read ahead. */
-    private static final int AHEAD_CHARS = 1024 * 1024;
+    private static final int PREFETCH_ZNODES = 200;
+    /** Bounds the estimated size of the responses that one prefetch requests. */
+    private static final long PREFETCH_BYTES = 8 * 1024 * 1024;
+    /** Bounds the total path length of the prefetched znodes. */
+    private static final int PREFETCH_CHARS = 1024 * 1024;
+    /** The estimate for data of unknown size. */
+    private static final int UNKNOWN_DATA_BYTES = 512 * 1024;
+    /** The estimate for a child's name and stat. */
+    private static final int CHILD_BYTES = 100;
+    /** The stats of more children than this are not held in memory. */
+    private static final int CHILD_STATS_MAX = 100_000;
+
+    /** The fields to read in addition to the stat and the children. */
+    enum Content {
+        NONE,
+        DATA,
+        DATA_AND_ACL
+    }
 
     /**
      * One znode.
      *
      * @param depth 0 for the top of the subtree
+     * @param names the children; may be empty at the depth limit
      * @param data {@code null} if it was not requested or the znode has none
      * @param acl empty if it was not requested
-     * @param refusal the error that prevented reading the znode, or {@code null}
+     * @param error the error that prevented reading the znode, or {@code null}
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Node(
@@ -49,25 +68,17 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
             @Nullable Stat stat,
             byte @Nullable [] data,
             List<Acl> acl,
-            @Nullable ClientException refusal) {
+            @Nullable ClientException error) {
         /**
          * Returns this node, for commands that cannot skip unreadable znodes.
          *
          * @throws ClientException if the server refused to read it
          */
         Node readable() {
-            if (refusal != null) {
-                throw refusal;
+            if (error != null) {
+                throw error;
             }
             return this;
-        }
-
-        private Node withData(Data content) {
-            return new Node(path, depth, names, stat, content.bytes(), acl, refusal);
-        }
-
-        private Node withAcl(AccessList list) {
-            return new Node(path, depth, names, stat, data, list.entries(), refusal);
         }
 
         String name() {
@@ -75,47 +86,66 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         }
     }
 
+    /** The stat and the children of a znode. The map is empty if the stats of the children are unknown. */
+    private record Listing(Stat stat, List<String> names, Map<String, Stat> childStats) {
+        static Listing of(ChildStats listed) {
+            return new Listing(listed.stat(), List.copyOf(listed.children().keySet()), listed.children());
+        }
+    }
+
+    private record Result(Node node, Map<String, Stat> childStats) {}
+
     /** A znode to visit. It links to its parent instead of storing its path, so that waiting znodes share their prefixes. */
-    private static final class Place {
-        private final @Nullable Place parent;
+    private static final class PendingZnode {
+        private final @Nullable PendingZnode parent;
         /** The whole path if there is no parent. */
         private final String name;
+        /** Set if the parent's listing included it, which also proves that the znode is readable. */
+        private final @Nullable Stat stat;
 
         private final int depth;
-        private @Nullable CompletableFuture<Node> answer;
+        private @Nullable CompletableFuture<Result> response;
 
-        Place(@Nullable Place parent, String name) {
+        PendingZnode(@Nullable PendingZnode parent, String name, @Nullable Stat stat) {
             this.parent = parent;
             this.name = name;
+            this.stat = stat;
             this.depth = parent == null ? 0 : parent.depth + 1;
         }
 
         String path() {
             Deque<String> names = new ArrayDeque<>();
-            Place place = this;
-            while (place.parent != null) {
-                names.push(place.name);
-                place = place.parent;
+            PendingZnode znode = this;
+            while (znode.parent != null) {
+                names.push(znode.name);
+                znode = znode.parent;
             }
-            return names.isEmpty() ? place.name : ZnodePath.child(place.name, String.join("/", names));
+            return names.isEmpty() ? znode.name : ZnodePath.child(znode.name, String.join("/", names));
         }
     }
 
     private final Client client;
-    private final boolean withContent;
+    private final Content content;
     private final int depthMax;
+    private final boolean usesChildStats;
     private final @Nullable Consumer<WatchEvent> watcher;
-    private final Deque<Place> open = new ArrayDeque<>();
+    private final BatchedDataReader batches;
+    private final Deque<PendingZnode> pending = new ArrayDeque<>();
     private @Nullable Node next;
-    private long aheadChars;
+    private long prefetchedChars;
 
     private SubtreeWalk(
-            Client client, String top, boolean withContent, int depthMax, @Nullable Consumer<WatchEvent> watcher) {
+            Client client,
+            Content content,
+            int depthMax,
+            boolean usesChildStats,
+            @Nullable Consumer<WatchEvent> watcher) {
         this.client = client;
-        this.watcher = watcher;
-        this.withContent = withContent;
+        this.content = content;
         this.depthMax = depthMax;
-        open.push(new Place(null, top));
+        this.usesChildStats = usesChildStats;
+        this.watcher = watcher;
+        this.batches = new BatchedDataReader(client);
     }
 
     /**
@@ -123,8 +153,8 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
      *
      * @throws ClientException if that znode does not exist
      */
-    static SubtreeWalk over(Client client, String top, boolean withContent) {
-        return over(client, top, withContent, Integer.MAX_VALUE);
+    static SubtreeWalk over(Client client, String top, Content content) {
+        return over(client, top, content, Integer.MAX_VALUE);
     }
 
     /**
@@ -132,26 +162,27 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
      *
      * @param depthMax 0 for the top only
      */
-    static SubtreeWalk over(Client client, String top, boolean withContent, int depthMax) {
-        return begun(new SubtreeWalk(client, top, withContent, depthMax, null), client, top);
+    static SubtreeWalk over(Client client, String top, Content content, int depthMax) {
+        return new SubtreeWalk(client, content, depthMax, true, null).start(top);
     }
 
     /**
-     * Starts a traversal that sets a child watch on each znode.
+     * Starts a traversal that lists every znode, including the leaves, shortly before it is returned.
      *
-     * @param watcher {@code null} for no watches
+     * @param watcher the child watch to set on each znode, or {@code null} for none
      */
-    static SubtreeWalk watching(Client client, String top, @Nullable Consumer<WatchEvent> watcher) {
-        return begun(new SubtreeWalk(client, top, false, Integer.MAX_VALUE, watcher), client, top);
+    static SubtreeWalk listingEach(Client client, String top, @Nullable Consumer<WatchEvent> watcher) {
+        return new SubtreeWalk(client, Content.NONE, Integer.MAX_VALUE, false, watcher).start(top);
     }
 
-    private static SubtreeWalk begun(SubtreeWalk walk, Client client, String top) {
-        walk.advance();
-        if (walk.next == null) {
+    private SubtreeWalk start(String top) {
+        pending.push(new PendingZnode(null, top, null));
+        advance();
+        if (next == null) {
             // Throws the server's own error for the missing znode.
             Client.await(client.stat(top, null));
         }
-        return walk;
+        return this;
     }
 
     @Override
@@ -173,57 +204,117 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     }
 
     private void advance() {
-        while (next == null && !open.isEmpty()) {
-            askAhead();
-            Place place = open.pop();
-            Node node = Client.await(ask(place));
-            place.answer = null;
-            aheadChars -= node.path().length();
-            boolean gone = node.refusal() != null && node.refusal().code() == ErrorCode.NO_NODE;
-            if (!gone) {
+        while (next == null && !pending.isEmpty()) {
+            CompletableFuture<Result> response = prefetch();
+            PendingZnode znode = pending.pop();
+            Result result = Client.await(response);
+            Node node = result.node();
+            znode.response = null;
+            prefetchedChars -= node.path().length();
+            boolean deleted = node.error() != null && node.error().code() == ErrorCode.NO_NODE;
+            if (!deleted) {
                 next = node;
-                List<String> below = node.depth() < depthMax ? node.names() : List.of();
-                below.stream().sorted(Comparator.reverseOrder()).forEach(name -> open.push(new Place(place, name)));
+                List<String> children = node.depth() < depthMax ? node.names() : List.of();
+                children.stream()
+                        .sorted(Comparator.reverseOrder())
+                        .forEach(name -> pending.push(new PendingZnode(
+                                znode, name, result.childStats().get(name))));
             }
         }
     }
 
-    private void askAhead() {
-        int ahead = withContent ? AHEAD_WITH_CONTENT : AHEAD;
-        for (Place place : open) {
-            if (ahead-- == 0 || aheadChars >= AHEAD_CHARS) {
-                return;
-            }
-            var unused = ask(place);
+    /** Requests the next znodes, and returns the response for the first of them. */
+    private CompletableFuture<Result> prefetch() {
+        PendingZnode first = pending.element();
+        if (content != Content.NONE && first.stat != null && first.response != null) {
+            // Advancing the window one znode at a time would produce batches of one.
+            return first.response;
         }
-    }
-
-    private CompletableFuture<Node> ask(Place place) {
-        CompletableFuture<Node> answer = place.answer;
-        if (answer == null) {
-            String path = place.path();
-            aheadChars += path.length();
-            CompletableFuture<Node> whole =
-                    client.children(path, watcher).thenApply(children -> node(path, place, children));
-            if (withContent) {
-                whole = whole.thenCombine(client.get(path, null), Node::withData)
-                        .thenCombine(client.accessList(path), Node::withAcl);
+        CompletableFuture<Result> response = request(first);
+        int count = 0;
+        long bytes = 0;
+        for (PendingZnode znode : pending) {
+            bytes += estimatedBytes(znode.stat);
+            if (++count > PREFETCH_ZNODES || bytes > PREFETCH_BYTES || prefetchedChars >= PREFETCH_CHARS) {
+                break;
             }
-            answer = whole.exceptionally(failure -> refused(path, place, failure));
-            place.answer = answer;
+            var unused = request(znode);
         }
-        return answer;
+        batches.flush();
+        return response;
     }
 
-    private static Node node(String path, Place place, Children children) {
-        return new Node(path, place.depth, children.names(), children.stat(), null, List.of(), null);
+    private long estimatedBytes(@Nullable Stat stat) {
+        long children = stat == null ? 0 : (long) stat.numChildren() * CHILD_BYTES;
+        return content == Content.NONE ? children : children + (stat == null ? UNKNOWN_DATA_BYTES : stat.dataLength());
     }
 
-    private static Node refused(String path, Place place, Throwable failure) {
+    private CompletableFuture<Result> request(PendingZnode znode) {
+        CompletableFuture<Result> response = znode.response;
+        if (response == null) {
+            String path = znode.path();
+            prefetchedChars += path.length();
+            response = read(path, znode.depth, znode.stat).exceptionally(failure -> failed(path, znode.depth, failure));
+            znode.response = response;
+        }
+        return response;
+    }
+
+    private CompletableFuture<Result> read(String path, int depth, @Nullable Stat known) {
+        if (content == Content.NONE) {
+            return list(path, depth, known).thenApply(listing -> result(path, depth, listing, null, List.of()));
+        }
+        CompletableFuture<Data> data = known == null ? client.get(path, null) : batches.get(path, known.dataLength());
+        // The stat that comes with the data of a leaf is newer than the one from its parent's listing.
+        CompletableFuture<Listing> listing = known != null && known.numChildren() == 0
+                ? data.thenCompose(current -> list(path, depth, current.stat()))
+                : list(path, depth, known);
+        CompletableFuture<List<Acl>> acl = content == Content.DATA_AND_ACL
+                ? client.accessList(path).thenApply(list -> list.entries())
+                : CompletableFuture.completedFuture(List.of());
+        return listing.thenCompose(listed ->
+                data.thenCombine(acl, (value, entries) -> result(path, depth, listed, value.bytes(), entries)));
+    }
+
+    private CompletableFuture<Listing> list(String path, int depth, @Nullable Stat known) {
+        if (known == null) {
+            return listNames(path)
+                    .thenCompose(names ->
+                            usesChildStats && depth < depthMax && names.names().size() > 1
+                                    ? listWithStats(path, names.stat(), () -> CompletableFuture.completedFuture(names))
+                                    : CompletableFuture.completedFuture(names));
+        }
+        return known.numChildren() == 0 || depth >= depthMax
+                ? CompletableFuture.completedFuture(new Listing(known, List.of(), Map.of()))
+                : listWithStats(path, known, () -> listNames(path));
+    }
+
+    private CompletableFuture<Listing> listWithStats(
+            String path, Stat stat, Supplier<CompletableFuture<Listing>> fallback) {
+        if (stat.numChildren() > CHILD_STATS_MAX) {
+            return fallback.get();
+        }
+        return client.tryChildrenWithStats(path)
+                .thenCompose(listed -> listed.isPresent()
+                        ? CompletableFuture.completedFuture(Listing.of(listed.get()))
+                        : fallback.get());
+    }
+
+    private CompletableFuture<Listing> listNames(String path) {
+        return client.children(path, watcher)
+                .thenApply(children -> new Listing(children.stat(), children.names(), Map.of()));
+    }
+
+    private static Result result(String path, int depth, Listing listing, byte @Nullable [] data, List<Acl> acl) {
+        return new Result(
+                new Node(path, depth, listing.names(), listing.stat(), data, acl, null), listing.childStats());
+    }
+
+    private static Result failed(String path, int depth, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
-        if (cause instanceof ClientException refusal
-                && (refusal.code() == ErrorCode.NO_NODE || refusal.code() == ErrorCode.NO_AUTH)) {
-            return new Node(path, place.depth, List.of(), null, null, List.of(), refusal);
+        if (cause instanceof ClientException error
+                && (error.code() == ErrorCode.NO_NODE || error.code() == ErrorCode.NO_AUTH)) {
+            return new Result(new Node(path, depth, List.of(), null, null, List.of(), error), Map.of());
         }
         throw new CompletionException(cause);
     }

@@ -27,8 +27,8 @@ final class TreeCommand extends MoreCommand {
 
     @Override
     void run(Shell shell) {
-        SubtreeWalk walk =
-                SubtreeWalk.over(shell.client(), shell.path(path.isEmpty() ? shell.place() : path), false, depth);
+        SubtreeWalk walk = SubtreeWalk.over(
+                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.NONE, depth);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             shell.out().println(json ? Json.text(fields(node)) : line(node));

@@ -161,7 +161,7 @@ final class WriteCommands {
         arguments.requireAtMost(1);
         int atOnce = Math.max(1, arguments.number("b", DELETES_AT_ONCE));
         Deque<String> childrenFirst = new ArrayDeque<>();
-        SubtreeWalk walk = SubtreeWalk.over(shell.client(), arguments.path(), false);
+        SubtreeWalk walk = SubtreeWalk.over(shell.client(), arguments.path(), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
             childrenFirst.push(walk.next().readable().path());
         }
@@ -216,7 +216,8 @@ final class WriteCommands {
             setAccessList(shell, arguments, arguments.path(), acl);
             return;
         }
-        SubtreeWalk walk = SubtreeWalk.over(shell.client(), arguments.path(), false);
+        // The writes are slow, so a stat from the parent's listing could be too old to show that a znode has children.
+        SubtreeWalk walk = SubtreeWalk.listingEach(shell.client(), arguments.path(), null);
         while (walk.hasNext()) {
             setAccessList(shell, arguments, walk.next().readable().path(), acl);
         }

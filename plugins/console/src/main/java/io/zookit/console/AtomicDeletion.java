@@ -1,0 +1,64 @@
+package io.zookit.console;
+
+import io.zookit.console.ServerSession.Answer;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.wire.JuteReader;
+
+/** Deletes a subtree in one transaction with ClickHouse Keeper's recursive remove, which the {@code protocol-keeper} plugin provides. */
+final class AtomicDeletion {
+    private static final String FLAGS_PATH = "/keeper/feature_flags";
+    private static final int REMOVE_RECURSIVE_MASK = 0x08;
+
+    private AtomicDeletion() {}
+
+    /**
+     * Tries to delete a subtree. Returns false, with nothing deleted, if the server does not announce the operation, if the subtree exceeds a limit,
+     * or if an ACL denies the operation, which needs more permissions than separate deletes do.
+     *
+     * @param version the expected data version of the top
+     * @param znodesMax the most znodes to delete, including the top
+     * @throws RefusedException for any other error
+     */
+    static boolean attempt(Znodes znodes, String top, int version, int znodesMax) {
+        if (!isAnnounced(znodes)) {
+            return false;
+        }
+        Answer response = znodes.attempt(ZnodeRequest.deleteSubtree(top, version, znodesMax));
+        int error = response.error() == ErrorCode.OK.code() ? firstError(response.body()) : response.error();
+        if (error == ErrorCode.NO_AUTH.code()
+                || error == ErrorCode.NOT_EMPTY.code()
+                || error == ErrorCode.BAD_ARGUMENTS.code()) {
+            return false;
+        }
+        Znodes.check(new Answer(error, response.zxid(), response.body()), top);
+        return true;
+    }
+
+    /** The flags are read each time, because they are withdrawn when a member without the plugin joins. */
+    private static boolean isAnnounced(Znodes znodes) {
+        Answer response = znodes.attempt(ZnodeRequest.read(OpCode.GET_DATA, FLAGS_PATH));
+        if (response.error() != ErrorCode.OK.code()) {
+            return false;
+        }
+        byte[] flags = response.body().readBuffer();
+        // A znode that a user has created at this path has a czxid.
+        return response.body().readStat().czxid() == 0
+                && flags != null
+                && flags.length > 0
+                && (flags[0] & REMOVE_RECURSIVE_MASK) != 0;
+    }
+
+    /** Returns the error of the operation that aborted a multi, or 0. The results of a successful check and remove have no body. */
+    private static int firstError(JuteReader results) {
+        while (true) {
+            int type = results.readInt();
+            boolean done = results.readBoolean();
+            results.readInt();
+            int error = !done && type == OpCode.ERROR.code() ? results.readInt() : ErrorCode.OK.code();
+            if (done || error != ErrorCode.OK.code()) {
+                return error;
+            }
+        }
+    }
+}
