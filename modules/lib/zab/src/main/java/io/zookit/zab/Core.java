@@ -56,6 +56,8 @@ final class Core {
     /** The number of consecutive failed attempts to lead or follow. */
     private int failures;
 
+    private long earliestElectionMillis = Long.MIN_VALUE;
+
     /** The leader designated by a reconfiguration or a leader transfer. Cleared by the next vote. */
     private long designated = Membership.NO_SERVER;
 
@@ -333,6 +335,20 @@ final class Core {
         floor.isKept();
         election.established(epoch);
         effects.roleChanged(role.state(), epoch, role.leader());
+    }
+
+    /** Returns a random delay below a bound. A bound of zero consumes no randomness. */
+    int randomMillis(int boundMillis) {
+        return boundMillis == 0 ? 0 : random.nextInt(boundMillis);
+    }
+
+    /** Postpones this server's first vote in the next election. */
+    void delayElection(int delayMillis) {
+        earliestElectionMillis = nowMillis + delayMillis;
+    }
+
+    long earliestElectionMillis() {
+        return earliestElectionMillis;
     }
 
     /** Returns the delay before the next attempt: zero at first, then an exponential backoff with jitter. */

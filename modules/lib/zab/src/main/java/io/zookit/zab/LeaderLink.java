@@ -25,6 +25,16 @@ final class LeaderLink {
         this.deadlineMillis = core.nowMillis() + core.settings.initMillis();
     }
 
+    /** Connects after a delay, which does not count against the timeout. */
+    void dialAfter(int delayMillis) {
+        if (delayMillis == 0) {
+            dial();
+        } else {
+            retryMillis = core.nowMillis() + delayMillis;
+            deadlineMillis += delayMillis;
+        }
+    }
+
     void dial() {
         tries++;
         retryMillis = Long.MAX_VALUE;
@@ -86,7 +96,9 @@ final class LeaderLink {
     }
 
     void close(String reason) {
-        core.effects.closeLink(link, reason);
+        if (tries > 0) {
+            core.effects.closeLink(link, reason);
+        }
     }
 
     /** Restarts the read timeout. */

@@ -53,7 +53,6 @@ final class Leading extends ActiveRole {
     private long phaseDeadlineMillis;
     private long pingMillis;
     private boolean wholeTick;
-    private long anonymousIds = -1;
 
     Leading(Core core) {
         super(core);
@@ -221,13 +220,8 @@ final class Leading extends ActiveRole {
     }
 
     private void admit(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer) {
-        long serverId = info.serverId() < 0 ? anonymousIds-- : info.serverId();
-        learners.dropOlderOf(serverId);
-        learner.introduce(
-                serverId,
-                observer,
-                info.supportsSessionFencing(),
-                info.supportsSupervision() && core.settings.supervises());
+        learners.introduce(learner, info, observer, core.settings.supervises());
+        long serverId = learner.serverId();
         if (!learner.supportsSupervision()) {
             core.directory.forget(serverId);
             publisher.changed();
@@ -357,6 +351,7 @@ final class Leading extends ActiveRole {
             return;
         }
         learner.synced(core.nowMillis());
+        synchronization.resumeThrottled();
         core.statusChanged();
         if (serves()) {
             publisher.publishIfDue();
@@ -370,12 +365,7 @@ final class Leading extends ActiveRole {
 
     private void welcome(Learner learner) {
         learner.deadlineMillis(core.nowMillis() + core.settings.syncMillis());
-        if (learner.supportsSessionFencing()) {
-            learner.send(new QuorumMessage.SessionFencing(previousEpoch));
-        }
-        learner.send(new QuorumMessage.UpToDate());
-        learner.step(Learner.Step.SERVING);
-        core.effects.learnerJoined(learner.serverId(), learner.isObserver());
+        learner.startServing(new QuorumMessage.SessionFencing(previousEpoch));
     }
 
     private void serveIfEnough() {
@@ -525,6 +515,7 @@ final class Leading extends ActiveRole {
             wholeTick = !wholeTick;
             learners.ping(broadcast.lastProposed());
             syncs.join();
+            synchronization.resumeThrottled();
             boolean quorate = !serves() || core.quorum().holds(learners::hasHistory);
             if (wholeTick && !quorate) {
                 core.startElection("this leader has lost its quorum");

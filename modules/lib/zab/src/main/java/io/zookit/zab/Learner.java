@@ -2,6 +2,7 @@ package io.zookit.zab;
 
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /** The leader's state for one learner (follower or observer), for the lifetime of one connection. */
 final class Learner {
@@ -11,7 +12,7 @@ final class Learner {
         CONNECTED,
         /** The learner is waiting for LEADERINFO, or its ACKEPOCH is expected. */
         DISCOVERY,
-        /** The learner has accepted the epoch and is waiting for a quorum to do so. */
+        /** The learner has accepted the epoch, and is waiting for a quorum to do so or for its turn to synchronize. */
         ACCEPTED,
         /** A snapshot or part of the on-disk log is being sent. */
         STREAMING,
@@ -41,6 +42,8 @@ final class Learner {
     private int channel;
     private long receivedMillis;
     private boolean leaderInfoSent;
+    private boolean throttled;
+    private boolean needsSnapshot;
     private long lastZxid;
     private int currentEpoch;
     private long streamedThrough;
@@ -155,6 +158,26 @@ final class Learner {
         this.step = Step.ACCEPTED;
     }
 
+    /** Records that the learner must wait because too many others are synchronizing. */
+    void throttle() {
+        throttled = true;
+    }
+
+    boolean isThrottled() {
+        return throttled;
+    }
+
+    /** Records that synchronization starts, with a snapshot or with transactions only. */
+    void startSync(boolean snapshot) {
+        throttled = false;
+        needsSnapshot = snapshot;
+    }
+
+    /** Returns whether a synchronization of the given kind has started and has not been acknowledged yet. */
+    boolean isSynchronizing(boolean snapshot) {
+        return (step == Step.STREAMING || step == Step.SENT) && needsSnapshot == snapshot;
+    }
+
     /** Records that the whole history has been sent, and the zxid up to which it is committed. */
     void sent(long committedZxid) {
         step = Step.SENT;
@@ -199,6 +222,16 @@ final class Learner {
 
     void deadlineMillis(long deadlineMillis) {
         this.deadlineMillis = deadlineMillis;
+    }
+
+    /** Ends the handshake of a synchronized learner, which may now serve clients. */
+    void startServing(QuorumMessage.@Nullable SessionFencing fencing) {
+        if (fencing != null && supportsSessionFencing) {
+            send(fencing);
+        }
+        send(new QuorumMessage.UpToDate());
+        step = Step.SERVING;
+        effects.learnerJoined(serverId, observer);
     }
 
     // ---- sending
@@ -287,6 +320,6 @@ final class Learner {
     }
 
     boolean hasAnsweredRound() {
-        return pingsAnswered >= roundPing;
+        return hasAnswered(roundPing);
     }
 }

@@ -169,7 +169,12 @@ abstract class LearnerRole extends ActiveRole {
 
     @Override
     void enter() {
-        link.dial();
+        link.dialAfter(connectDelayMillis());
+    }
+
+    /** Returns the delay before the first connection attempt. */
+    int connectDelayMillis() {
+        return 0;
     }
 
     @Override

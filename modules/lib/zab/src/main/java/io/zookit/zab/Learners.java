@@ -1,5 +1,6 @@
 package io.zookit.zab;
 
+import io.zookit.wire.LearnerInfo;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * connection id.
  */
 final class Learners {
+    private static final String THROTTLED = "waited initLimit for other learners to synchronize; see"
+            + " leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs";
+
     private final Core core;
     private final Map<Long, Learner> byLink = new LinkedHashMap<>();
+    private long anonymousIds = -1;
 
     Learners(Core core) {
         this.core = core;
@@ -51,6 +56,13 @@ final class Learners {
 
     int size() {
         return byLink.size();
+    }
+
+    /** Returns the number of learners that are being synchronized with a snapshot, or without one. */
+    long synchronizing(boolean snapshot) {
+        return byLink.values().stream()
+                .filter(learner -> learner.isSynchronizing(snapshot))
+                .count();
     }
 
     /** Returns the follower with this server id, or {@code null} if it is not connected as a follower. */
@@ -109,20 +121,25 @@ final class Learners {
     }
 
     /**
-     * Drops the earlier links of a server that has reconnected. It has abandoned them, even if they still appear open.
+     * Records a learner's first message, and drops the earlier links of the same server. It has abandoned them, even if
+     * they still appear open. A learner without a server id is assigned a negative one.
+     *
+     * @param supervises whether this side offers heartbeats, member reports and leader transfer
      */
-    void dropOlderOf(long serverId) {
+    void introduce(Learner learner, LearnerInfo info, boolean observer, boolean supervises) {
+        long serverId = info.serverId() < 0 ? anonymousIds-- : info.serverId();
         for (Learner other : copy()) {
             if (other.serverId() == serverId) {
                 drop(other, "the same server has reconnected");
             }
         }
+        learner.introduce(serverId, observer, info.supportsSessionFencing(), supervises && info.supportsSupervision());
     }
 
     void dropSilent() {
         for (Learner learner : copy()) {
             if (core.nowMillis() >= learner.deadlineMillis()) {
-                drop(learner, "did not respond in time");
+                drop(learner, learner.isThrottled() ? THROTTLED : "did not respond in time");
             }
         }
     }

@@ -69,7 +69,7 @@ final class Looking extends ActiveRole {
     void enter() {
         core.election.listen();
         connectVoters();
-        beginMillis = core.nowMillis() + core.retryPauseMillis();
+        beginMillis = Math.max(core.nowMillis() + core.retryPauseMillis(), core.earliestElectionMillis());
         beginIfReady();
     }
 

@@ -23,7 +23,6 @@ final class ObserverMaster implements BroadcastState {
     private long committedZxid;
     private QuorumMessage.@Nullable SessionFencing fencing;
     private long pingMillis = Long.MAX_VALUE;
-    private long anonymousIds = -1;
 
     ObserverMaster(Core core, LearnerRole follower) {
         this.core = core;
@@ -114,10 +113,7 @@ final class ObserverMaster implements BroadcastState {
     private void introduced(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.ObserverInfo hello
                 && hello.info().protocolVersion() >= LearnerInfo.PROTOCOL_VERSION) {
-            long serverId =
-                    hello.info().serverId() < 0 ? anonymousIds-- : hello.info().serverId();
-            observers.dropOlderOf(serverId);
-            observer.introduce(serverId, true, hello.info().supportsSessionFencing(), false);
+            observers.introduce(observer, hello.info(), true, false);
             sendEpoch(observer);
         } else {
             observers.drop(observer, "this server does not lead, and serves only observers");
@@ -142,12 +138,8 @@ final class ObserverMaster implements BroadcastState {
     private void welcome(Learner observer) {
         if (observer.step() == Learner.Step.SENT) {
             observer.synced(core.nowMillis());
-            if (fencing != null && observer.supportsSessionFencing()) {
-                observer.send(fencing);
-            }
-            observer.send(new QuorumMessage.UpToDate());
-            observer.step(Learner.Step.SERVING);
-            core.effects.learnerJoined(observer.serverId(), true);
+            observer.startServing(fencing);
+            synchronization.resumeThrottled();
         }
     }
 
@@ -200,7 +192,7 @@ final class ObserverMaster implements BroadcastState {
         observers.dropSlow(lastZxid());
     }
 
-    /** Starts the synchronization of the observers that were ahead of this server. */
+    /** Starts the synchronization of the observers that were ahead of this server or throttled. */
     private void resumeWaiting() {
         for (Learner observer : observers.copy()) {
             if (observer.step() == Learner.Step.ACCEPTED) {

@@ -21,5 +21,19 @@ final class Observing extends LearnerRole {
     }
 
     @Override
+    int connectDelayMillis() {
+        return core.randomMillis(core.settings.observerLimits().reconnectDelayMillis());
+    }
+
+    @Override
+    void leave() {
+        super.leave();
+        // An observer that a reconfiguration has promoted may be needed for the quorum.
+        if (!core.isVoter(core.serverId())) {
+            core.delayElection(core.randomMillis(core.settings.observerLimits().electionDelayMillis()));
+        }
+    }
+
+    @Override
     void appended(long zxid) {}
 }

@@ -33,7 +33,7 @@ final class Synchronization {
         this.broadcast = broadcast;
     }
 
-    /** Starts synchronizing a learner that has accepted the epoch. */
+    /** Starts synchronizing a learner that has accepted the epoch, unless it is an observer that must wait for others. */
     void begin(Learner learner) {
         long committed = broadcast.committedZxid();
         long logMax = withoutLog.contains(learner.serverId()) ? 0 : core.settings.logSyncTransactionsMax();
@@ -44,7 +44,13 @@ final class Synchronization {
                 core.log.recent().afterZxid(),
                 // Until a quorum has the history, no newer snapshot can be taken, and the quorum may need this learner.
                 broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
-        if (plan.source() == SyncPlan.Source.SNAPSHOT) {
+        boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
+        if (learner.isObserver() && isAtLimit(snapshot)) {
+            learner.throttle();
+            return;
+        }
+        learner.startSync(snapshot);
+        if (snapshot) {
             learner.step(Learner.Step.STREAMING);
             // Preserve what the learner has received so far, even though it has acknowledged none of it to this leader.
             long shared = Math.min(learner.lastZxid(), committed);
@@ -54,6 +60,20 @@ final class Synchronization {
         }
         learner.send(plan.truncate() ? new QuorumMessage.Trunc(plan.fromZxid()) : new QuorumMessage.Diff(committed));
         continueAfter(learner, plan.fromZxid());
+    }
+
+    private boolean isAtLimit(boolean snapshot) {
+        ObserverLimits limits = core.settings.observerLimits();
+        return learners.synchronizing(snapshot) >= (snapshot ? limits.snapshotSyncsMax() : limits.diffSyncsMax());
+    }
+
+    /** Starts synchronizing the observers that are waiting for others, in the order in which they connected. */
+    void resumeThrottled() {
+        for (Learner learner : learners.copy()) {
+            if (learner.isThrottled()) {
+                begin(learner);
+            }
+        }
     }
 
     /** Continues after a snapshot has been sent. */

@@ -1,6 +1,7 @@
 package io.zookit.zab;
 
 import io.zookit.model.Zxid;
+import java.util.function.Consumer;
 
 /**
  * The timeouts and limits of the Zab state machine.
@@ -26,6 +27,7 @@ import io.zookit.model.Zxid;
  * @param heartbeatTimeoutMillis how long the leader may be silent before its followers replace it; 0 disables heartbeats, and
  *     {@link #NO_SUPERVISION} disables the whole protocol extension
  * @param observerMasters whether observers connect to followers instead of the leader
+ * @param observerLimits the limits on the load that observers cause when they connect
  */
 public record ZabSettings(
         long serverId,
@@ -44,7 +46,8 @@ public record ZabSettings(
         long linkBytesMax,
         long counterMax,
         int heartbeatTimeoutMillis,
-        boolean observerMasters) {
+        boolean observerMasters,
+        ObserverLimits observerLimits) {
     /** The heartbeat timeout of a node that offers neither heartbeats, member reports nor leader transfer, like Apache ZooKeeper. */
     public static final int NO_SUPERVISION = -1;
 
@@ -70,139 +73,64 @@ public record ZabSettings(
                 64 << 20,
                 Zxid.COUNTER_MAX - ROLLOVER_MARGIN,
                 NO_SUPERVISION,
-                false);
+                false,
+                ObserverLimits.DEFAULT);
+    }
+
+    /** Returns a copy for another server. */
+    public ZabSettings withServerId(long serverId) {
+        return with(copy -> copy.serverId = serverId);
     }
 
     /** Returns a copy with other limits for the history that is kept and sent to learners. */
     public ZabSettings withHistory(int transactionsMax, long bytesMax, long logTransactionsMax) {
-        return new ZabSettings(
-                serverId,
-                tickTimeMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                reconfigEnabled,
-                electionSilenceMillis,
-                notificationMillisMin,
-                notificationMillisMax,
-                retryMillisMin,
-                retryMillisMax,
-                transactionsMax,
-                bytesMax,
-                logTransactionsMax,
-                linkBytesMax,
-                counterMax,
-                heartbeatTimeoutMillis,
-                observerMasters);
+        return with(copy -> {
+            copy.historyTransactionsMax = transactionsMax;
+            copy.historyBytesMax = bytesMax;
+            copy.logSyncTransactionsMax = logTransactionsMax;
+        });
     }
 
     /** Returns a copy with other intervals for resending votes. */
     public ZabSettings withNotifications(int millisMin, int millisMax) {
-        return new ZabSettings(
-                serverId,
-                tickTimeMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                reconfigEnabled,
-                electionSilenceMillis,
-                millisMin,
-                millisMax,
-                retryMillisMin,
-                retryMillisMax,
-                historyTransactionsMax,
-                historyBytesMax,
-                logSyncTransactionsMax,
-                linkBytesMax,
-                counterMax,
-                heartbeatTimeoutMillis,
-                observerMasters);
+        return with(copy -> {
+            copy.notificationMillisMin = millisMin;
+            copy.notificationMillisMax = millisMax;
+        });
     }
 
     /** Returns a copy with other limits for unconfirmed bytes and for the zxid counter. */
     public ZabSettings withBounds(long linkBytesMax, long counterMax) {
-        return new ZabSettings(
-                serverId,
-                tickTimeMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                reconfigEnabled,
-                electionSilenceMillis,
-                notificationMillisMin,
-                notificationMillisMax,
-                retryMillisMin,
-                retryMillisMax,
-                historyTransactionsMax,
-                historyBytesMax,
-                logSyncTransactionsMax,
-                linkBytesMax,
-                counterMax,
-                heartbeatTimeoutMillis,
-                observerMasters);
+        return with(copy -> {
+            copy.linkBytesMax = linkBytesMax;
+            copy.counterMax = counterMax;
+        });
     }
 
     /** Returns a copy with reconfiguration enabled or disabled. */
     public ZabSettings withReconfig(boolean reconfigEnabled) {
-        return new ZabSettings(
-                serverId,
-                tickTimeMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                reconfigEnabled,
-                electionSilenceMillis,
-                notificationMillisMin,
-                notificationMillisMax,
-                retryMillisMin,
-                retryMillisMax,
-                historyTransactionsMax,
-                historyBytesMax,
-                logSyncTransactionsMax,
-                linkBytesMax,
-                counterMax,
-                heartbeatTimeoutMillis,
-                observerMasters);
+        return with(copy -> copy.reconfigEnabled = reconfigEnabled);
     }
 
     /** Returns a copy with observer masters enabled or disabled. */
     public ZabSettings withObserverMasters(boolean observerMasters) {
-        return new ZabSettings(
-                serverId,
-                tickTimeMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                reconfigEnabled,
-                electionSilenceMillis,
-                notificationMillisMin,
-                notificationMillisMax,
-                retryMillisMin,
-                retryMillisMax,
-                historyTransactionsMax,
-                historyBytesMax,
-                logSyncTransactionsMax,
-                linkBytesMax,
-                counterMax,
-                heartbeatTimeoutMillis,
-                observerMasters);
+        return with(copy -> copy.observerMasters = observerMasters);
+    }
+
+    /** Returns a copy with other limits for observers. */
+    public ZabSettings withObserverLimits(ObserverLimits observerLimits) {
+        return with(copy -> copy.observerLimits = observerLimits);
     }
 
     /** Returns a copy with another heartbeat timeout. */
     public ZabSettings withHeartbeatTimeout(int heartbeatTimeoutMillis) {
-        return new ZabSettings(
-                serverId,
-                tickTimeMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                reconfigEnabled,
-                electionSilenceMillis,
-                notificationMillisMin,
-                notificationMillisMax,
-                retryMillisMin,
-                retryMillisMax,
-                historyTransactionsMax,
-                historyBytesMax,
-                logSyncTransactionsMax,
-                linkBytesMax,
-                counterMax,
-                heartbeatTimeoutMillis,
-                observerMasters);
+        return with(copy -> copy.heartbeatTimeoutMillis = heartbeatTimeoutMillis);
+    }
+
+    private ZabSettings with(Consumer<Copy> change) {
+        Copy copy = new Copy(this);
+        change.accept(copy);
+        return copy.settings();
     }
 
     boolean supervises() {
@@ -215,5 +143,60 @@ public record ZabSettings(
 
     long syncMillis() {
         return (long) syncLimitTicks * tickTimeMillis;
+    }
+
+    /** A mutable copy of the settings that the {@code with} methods change. */
+    private static final class Copy {
+        private final ZabSettings original;
+        long serverId;
+        boolean reconfigEnabled;
+        int notificationMillisMin;
+        int notificationMillisMax;
+        int historyTransactionsMax;
+        long historyBytesMax;
+        long logSyncTransactionsMax;
+        long linkBytesMax;
+        long counterMax;
+        int heartbeatTimeoutMillis;
+        boolean observerMasters;
+        ObserverLimits observerLimits;
+
+        Copy(ZabSettings original) {
+            this.original = original;
+            serverId = original.serverId;
+            reconfigEnabled = original.reconfigEnabled;
+            notificationMillisMin = original.notificationMillisMin;
+            notificationMillisMax = original.notificationMillisMax;
+            historyTransactionsMax = original.historyTransactionsMax;
+            historyBytesMax = original.historyBytesMax;
+            logSyncTransactionsMax = original.logSyncTransactionsMax;
+            linkBytesMax = original.linkBytesMax;
+            counterMax = original.counterMax;
+            heartbeatTimeoutMillis = original.heartbeatTimeoutMillis;
+            observerMasters = original.observerMasters;
+            observerLimits = original.observerLimits;
+        }
+
+        ZabSettings settings() {
+            return new ZabSettings(
+                    serverId,
+                    original.tickTimeMillis,
+                    original.initLimitTicks,
+                    original.syncLimitTicks,
+                    reconfigEnabled,
+                    original.electionSilenceMillis,
+                    notificationMillisMin,
+                    notificationMillisMax,
+                    original.retryMillisMin,
+                    original.retryMillisMax,
+                    historyTransactionsMax,
+                    historyBytesMax,
+                    logSyncTransactionsMax,
+                    linkBytesMax,
+                    counterMax,
+                    heartbeatTimeoutMillis,
+                    observerMasters,
+                    observerLimits);
+        }
     }
 }

@@ -75,6 +75,9 @@ final class Cluster {
         boolean paused;
         int life;
         final List<String> elections = new ArrayList<>();
+        /** The learners that this server has started to synchronize with DIFF or SNAP, in order. */
+        final List<Server> synchronizations = new ArrayList<>();
+
         List<MemberState> reports = List.of();
         final ArrayDeque<Runnable> disk = new ArrayDeque<>();
         final ArrayDeque<Runnable> events = new ArrayDeque<>();
@@ -101,24 +104,8 @@ final class Cluster {
             served = PeerState.LOOKING;
             long last = durableLog.isEmpty() ? snapshotZxid : durableLog.lastKey();
             applied = 0;
-            ZabSettings settings = new ZabSettings(
-                    id,
-                    template.tickTimeMillis(),
-                    template.initLimitTicks(),
-                    template.syncLimitTicks(),
-                    template.reconfigEnabled(),
-                    template.electionSilenceMillis(),
-                    template.notificationMillisMin(),
-                    template.notificationMillisMax(),
-                    template.retryMillisMin(),
-                    template.retryMillisMax(),
-                    template.historyTransactionsMax(),
-                    template.historyBytesMax(),
-                    template.logSyncTransactionsMax(),
-                    template.linkBytesMax(),
-                    template.counterMax(),
-                    heartbeatTimeouts.getOrDefault(id, template.heartbeatTimeoutMillis()),
-                    template.observerMasters());
+            ZabSettings settings = template.withServerId(id)
+                    .withHeartbeatTimeout(heartbeatTimeouts.getOrDefault(id, template.heartbeatTimeoutMillis()));
             // The operator says only once that all begin with nothing.
             EmptyVote emptyVote = current == 0 && last == 0 ? EmptyVote.ALWAYS : EmptyVote.AMONG_EMPTY;
             StoredState stored = new StoredState(accepted, current, extent(last), emptyVote, unsynced);
@@ -208,6 +195,9 @@ final class Cluster {
         @Override
         public void send(long link, QuorumMessage message) {
             Remote remote = links.get(link);
+            if (remote != null && message instanceof QuorumMessage.Diff) {
+                synchronizations.add(remote.server);
+            }
             if (remote != null && !silenced.contains(List.of(id, remote.server.id)) && !congested.contains(id)) {
                 remote.server.later(() -> {
                     if (remote.server.links.containsKey(remote.link)) {
@@ -266,6 +256,7 @@ final class Cluster {
             if (remote == null) {
                 return;
             }
+            synchronizations.add(remote.server);
             remote.server.later(() -> {
                 remote.server.incoming = new TreeMap<>(historyThrough(zxid));
                 if (remote.server.links.containsKey(remote.link)) {

@@ -7,6 +7,7 @@ import io.zookit.spi.Settings;
 import io.zookit.zab.Member;
 import io.zookit.zab.Membership;
 import io.zookit.zab.MembershipFormatException;
+import io.zookit.zab.ObserverLimits;
 import io.zookit.zab.ZabSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,6 +94,26 @@ record EnsembleSettings(
             "0",
             "The port on which followers serve observers, or 0 for observers to connect to the leader.",
             List.of("observerMasterPort"));
+    private static final Setting SNAPSHOT_SYNCS = new Setting(
+            "maxConcurrentSnapSyncs",
+            "10",
+            "An observer that needs a snapshot waits while this many learners are receiving one. Voters never wait.",
+            List.of("leader.maxConcurrentSnapSyncs"));
+    private static final Setting DIFF_SYNCS = new Setting(
+            "maxConcurrentDiffSyncs",
+            "100",
+            "An observer that needs only transactions waits while this many learners are receiving them.",
+            List.of("leader.maxConcurrentDiffSyncs"));
+    private static final Setting OBSERVER_ELECTION_DELAY = new Setting(
+            "observerElectionDelay",
+            "0",
+            "The maximum random delay before a disconnected observer looks for a leader, in milliseconds.",
+            List.of("observer.election.DelayMs"));
+    private static final Setting OBSERVER_RECONNECT_DELAY = new Setting(
+            "observerReconnectDelay",
+            "0",
+            "The maximum random delay before an observer connects to the leader or an observer master, in milliseconds.",
+            List.of("observer.reconnectDelayMs"));
     private static final Setting CONNECT_TIMEOUT = new Setting(
             "cnxTimeout",
             "5000",
@@ -162,6 +183,10 @@ record EnsembleSettings(
                 SYNC_LIMIT,
                 HEARTBEAT_TIMEOUT,
                 OBSERVER_MASTER_PORT,
+                SNAPSHOT_SYNCS,
+                DIFF_SYNCS,
+                OBSERVER_ELECTION_DELAY,
+                OBSERVER_RECONNECT_DELAY,
                 CONNECT_TIMEOUT,
                 NOTIFICATION_MIN,
                 NOTIFICATION_MAX,
@@ -202,6 +227,7 @@ record EnsembleSettings(
                                 Runtime.getRuntime().maxMemory())
                         .withHeartbeatTimeout(number(settings, HEARTBEAT_TIMEOUT, 0))
                         .withObserverMasters(observerMasterPort != 0)
+                        .withObserverLimits(observerLimits(settings))
                         .withReconfig(settings.flag(RECONFIG.name()))
                         .withNotifications(
                                 number(settings, NOTIFICATION_MIN, 1), number(settings, NOTIFICATION_MAX, 1)),
@@ -214,6 +240,14 @@ record EnsembleSettings(
                 settings.text(CONFIG_FILE.name())
                         .filter(text -> !text.isEmpty())
                         .map(Path::of));
+    }
+
+    private static ObserverLimits observerLimits(Settings settings) {
+        return new ObserverLimits(
+                number(settings, SNAPSHOT_SYNCS, 1),
+                number(settings, DIFF_SYNCS, 1),
+                number(settings, OBSERVER_ELECTION_DELAY, 0),
+                number(settings, OBSERVER_RECONNECT_DELAY, 0));
     }
 
     /** Lowers the limits of the buffers for learners on a small heap. */
