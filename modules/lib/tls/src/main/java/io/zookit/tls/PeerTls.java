@@ -41,8 +41,8 @@ public final class PeerTls {
 
     private static final String NAMES = "ssl.hostnameVerification";
     private static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
-    private static final String REVERSE = "ssl.allowReverseDnsLookup";
-    private static final Set<String> OWN = Set.of(NAMES, CLIENT_NAMES);
+    private static final String REVERSE = ServerTls.REVERSE_DNS;
+    private static final Set<String> OWN = Set.of(NAMES, CLIENT_NAMES, REVERSE);
 
     private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
 

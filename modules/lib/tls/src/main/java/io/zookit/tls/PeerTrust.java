@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trust manager for one quorum connection. Validates the peer's certificate chain, then its host name. */
+/** Trust manager for one connection. Validates the peer's certificate chain, then its host name. */
 final class PeerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authorities;
     private final Collection<String> names;

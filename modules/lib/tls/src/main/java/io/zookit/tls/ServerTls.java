@@ -4,6 +4,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.KeyManagementException;
 import java.security.MessageDigest;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -33,12 +35,16 @@ public final class ServerTls {
 
     private static final String KEYS = "ssl.keyStore";
     private static final String AUTHORITIES = "ssl.trustStore";
+    static final String REVERSE_DNS = "ssl.allowReverseDnsLookup";
     private static final String SCHEME = "ssl.authProvider";
 
     /** Empty if a class supplies the context, which is then never reloaded. */
     private final Optional<Files> files;
 
     private final TlsRules rules;
+    /** Returns the reverse DNS name of a client; empty if certificates are not matched against such names. */
+    private final Optional<Function<InetAddress, String>> reverseDns;
+
     private final ServerClock clock;
     private volatile ServerContext current;
 
@@ -53,7 +59,10 @@ public final class ServerTls {
 
     private boolean told;
 
-    private ServerTls(Files files, TlsRules rules, ServerClock clock) throws StoreException {
+    private ServerTls(
+            Files files, TlsRules rules, Optional<Function<InetAddress, String>> reverseDns, ServerClock clock)
+            throws StoreException {
+        this.reverseDns = reverseDns;
         this.files = Optional.of(files);
         this.rules = rules;
         this.clock = clock;
@@ -78,6 +87,7 @@ public final class ServerTls {
 
     private ServerTls(ServerContext supplied, TlsRules rules, ServerClock clock) {
         this.files = Optional.empty();
+        this.reverseDns = Optional.empty();
         this.rules = rules;
         this.clock = clock;
         this.current = supplied;
@@ -100,6 +110,11 @@ public final class ServerTls {
                 prefix,
                 "The trust store with the CA certificates that verify peers, or a directory with ca.crt."));
         all.addAll(TlsRules.declared(prefix));
+        all.add(new Setting(
+                REVERSE_DNS,
+                "false",
+                "With ssl.clientHostnameVerification, also accepts a certificate for the reverse DNS name of the client's address.",
+                List.of(prefix + "allowReverseDnsLookup")));
         all.addAll(Revocation.declared(prefix));
         all.add(new Setting(
                 SuppliedContext.SETTING,
@@ -132,6 +147,12 @@ public final class ServerTls {
      *     has a cause if the problem is in a file, in which case a retry may succeed
      */
     public static ServerTls open(Settings settings, ServerClock clock, String prefix) {
+        // The canonical name is returned only if it resolves to the address again.
+        return open(settings, clock, prefix, InetAddress::getCanonicalHostName);
+    }
+
+    /** Reads the settings and loads the files, with a custom function for reverse DNS lookups. */
+    static ServerTls open(Settings settings, ServerClock clock, String prefix, Function<InetAddress, String> names) {
         if (!settings.text(SCHEME).orElse("").equals("x509")) {
             throw settings.invalid(
                     SCHEME, "expected x509. Authentication classes are not loaded; see docs/writing-an-auth-plugin.md");
@@ -151,7 +172,11 @@ public final class ServerTls {
         Optional<StoreSettings> authorities = StoreSettings.read(AUTHORITIES, prefix, settings);
         Revocation revocation = Revocation.read(settings, prefix, authorities.isPresent());
         try {
-            ServerTls tls = new ServerTls(new Files(keys, authorities, revocation), rules, clock);
+            ServerTls tls = new ServerTls(
+                    new Files(keys, authorities, revocation),
+                    rules,
+                    rules.clientNames() && settings.flag(REVERSE_DNS) ? Optional.of(names) : Optional.empty(),
+                    clock);
             tls.tellAtStart(prefix, authorities.isPresent());
             return tls;
         } catch (StoreException unusable) {
@@ -204,9 +229,10 @@ public final class ServerTls {
         return current;
     }
 
-    /** Returns whether revocation checks are enabled, in which case a handshake may block on remote servers. */
+    /** Returns whether a handshake may block on remote servers, for a revocation check or a reverse DNS lookup. */
     public boolean asksElsewhere() {
-        return files.isPresent() && files.get().revocation().isAsked();
+        return reverseDns.isPresent()
+                || (files.isPresent() && files.get().revocation().isAsked());
     }
 
     /**
@@ -215,10 +241,15 @@ public final class ServerTls {
      * @param client the remote address
      */
     public SSLEngine engine(InetSocketAddress client) {
-        SSLEngine engine = current.context().createSSLEngine(client.getAddress().getHostAddress(), client.getPort());
+        InetAddress address = client.getAddress();
+        SSLContext context = reverseDns
+                .map(names -> current.forOneLink(trust -> new PeerTrust(
+                        trust, List.of(address.getHostAddress()), () -> List.of(names.apply(address)), true)))
+                .orElseGet(() -> current.context());
+        SSLEngine engine = context.createSSLEngine(address.getHostAddress(), client.getPort());
         engine.setUseClientMode(false);
         SSLParameters parameters = engine.getSSLParameters();
-        rules.applyTo(parameters);
+        (reverseDns.isPresent() ? rules.withoutNames() : rules).applyTo(parameters);
         engine.setSSLParameters(parameters);
         return engine;
     }

@@ -51,7 +51,11 @@ class ServerTlsTest {
         for (int i = 0; i < settings.length; i += 2) {
             given.put("ssl." + settings[i], settings[i + 1]);
         }
-        return ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), given), ServerClock.system());
+        return ServerTls.open(
+                PluginUnderTest.settings(ServerTls.settings("ssl."), given),
+                ServerClock.system(),
+                "ssl.",
+                address -> "app.example");
     }
 
     private int certificatesOf(@Nullable X509Bundle client, ServerTls tls) throws Exception {
@@ -109,6 +113,33 @@ class ServerTlsTest {
                 certificatesOf(
                         KeyFiles.issued("any", authority),
                         open("clientHostnameVerification", "true", "hostnameVerification", "false")));
+    }
+
+    @Test
+    void theReverseDnsNameOfAClientIsAcceptedOnlyIfLookupsAreAllowed() throws Exception {
+        X509Bundle named = KeyFiles.builder()
+                .subject("CN=app")
+                .addSanDnsName("app.example")
+                .buildIssuedBy(authority);
+        X509Bundle numbered = KeyFiles.builder()
+                .subject("CN=app")
+                .addSanIpAddress(PEER.getAddress())
+                .buildIssuedBy(authority);
+        X509Bundle other =
+                KeyFiles.builder().subject("CN=app").addSanDnsName("db.example").buildIssuedBy(authority);
+        X509Bundle forged = KeyFiles.builder()
+                .subject("CN=app")
+                .addSanDnsName("app.example")
+                .buildIssuedBy(KeyFiles.authority("authority"));
+        ServerTls tls = open("clientHostnameVerification", "true", "allowReverseDnsLookup", "true");
+
+        assertTrue(tls.asksElsewhere());
+        assertEquals(1, certificatesOf(named, tls));
+        assertEquals(1, certificatesOf(numbered, tls));
+        assertRefused("the client's certificate is for db.example, and not for 127.0.0.1", other, tls);
+        assertRefused("the client's certificate is not signed by a CA", forged, tls);
+        assertThrows(SSLException.class, () -> certificatesOf(named, open("clientHostnameVerification", "true")));
+        assertEquals(1, certificatesOf(other, open("allowReverseDnsLookup", "true")));
     }
 
     @Test

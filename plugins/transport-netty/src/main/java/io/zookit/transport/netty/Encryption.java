@@ -25,16 +25,18 @@ import org.slf4j.LoggerFactory;
 final class Encryption implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
 
-    /** Pool size if handshakes can block on a CA's revocation servers. */
+    /** Pool size if handshakes can block on a CA's revocation servers or on DNS. */
     private static final int WAITING_THREADS = 16;
 
     private static final int IDLE_SECONDS = 10;
 
     private final ServerTls tls;
     private final int firstByteMillis;
+    private final int handshakesMax;
     private final ConnectionFailures failures = new ConnectionFailures(System::nanoTime);
     private final AtomicInteger handshakes = new AtomicInteger();
     private final LongAdder failed = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private final Queue<Thread> started = new ConcurrentLinkedQueue<>();
     private final ThreadPoolExecutor threads;
 
@@ -42,9 +44,11 @@ final class Encryption implements Executor {
      * Creates the shared state.
      *
      * @param firstByteMillis how long a client may take to send its first byte
+     * @param handshakesMax the maximum number of concurrent handshakes, or 0 for no limit
      * @param factory creates the handshake threads
      */
-    Encryption(ServerTls tls, int firstByteMillis, ThreadFactory factory) {
+    Encryption(ServerTls tls, int firstByteMillis, int handshakesMax, ThreadFactory factory) {
+        this.handshakesMax = handshakesMax == 0 ? Integer.MAX_VALUE : handshakesMax;
         this.tls = tls;
         this.firstByteMillis = firstByteMillis;
         int count = tls.asksElsewhere()
@@ -70,8 +74,18 @@ final class Encryption implements Executor {
         return failures;
     }
 
+    /** Reserves one of the concurrent handshakes, and returns false if the limit is reached. */
+    boolean tryBeginHandshake() {
+        if (handshakes.getAndUpdate(count -> count < handshakesMax ? count + 1 : count) < handshakesMax) {
+            return true;
+        }
+        rejected.increment();
+        return false;
+    }
+
     /**
-     * Creates Netty's TLS handler for a new connection.
+     * Creates Netty's TLS handler for a new connection, which releases the reservation of {@link #tryBeginHandshake}
+     * when the handshake ends.
      *
      * @param tasks runs the slow handshake tasks
      */
@@ -79,7 +93,6 @@ final class Encryption implements Executor {
         SslHandler handler = new SslHandler(tls.engine(peer.remoteAddress()), tasks);
         // The request pipeline applies one timeout to everything that precedes a session, including the handshake.
         handler.setHandshakeTimeoutMillis(0);
-        handshakes.incrementAndGet();
         var unused = handler.handshakeFuture().addListener(ended -> {
             handshakes.decrementAndGet();
             if (!ended.isSuccess()) {
@@ -97,6 +110,11 @@ final class Encryption implements Executor {
     /** Returns the number of failed handshakes. */
     long failedHandshakes() {
         return failed.sum();
+    }
+
+    /** Returns the number of connections that were closed because too many handshakes were in progress. */
+    long rejectedHandshakes() {
+        return rejected.sum();
     }
 
     /** Returns the number of days until the server certificate expires. */

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param portUnification whether the client port accepts both plaintext and TLS
  * @param certReload whether changed keys and certificates are reloaded
  * @param firstByteMillis how long to wait for a client's first byte, which shows whether it uses TLS
+ * @param handshakesMax the maximum number of concurrent TLS handshakes, or 0 for no limit
  */
 record NettySettings(
         int threads,
@@ -31,7 +32,8 @@ record NettySettings(
         long closeTimeoutMillis,
         boolean portUnification,
         boolean certReload,
-        int firstByteMillis) {
+        int firstByteMillis,
+        int handshakesMax) {
     private static final long BYTES_MAX = 1L << 30;
     /** The default budget is a quarter of the heap size, which by default is also the limit for direct memory. */
     private static final int PARTIAL_REQUESTS_SHARE = 4;
@@ -84,6 +86,11 @@ record NettySettings(
                     "Reloads changed key stores and trust stores without a restart.",
                     List.of("client.certReload")),
             new Setting(
+                    "outstandingHandshakeLimit",
+                    "0",
+                    "The maximum number of concurrent TLS handshakes, above which new connections are closed; 0 means no limit.",
+                    List.of("netty.server.outstandingHandshake.limit")),
+            new Setting(
                     FIRST_BYTE,
                     "5000",
                     "The time to wait for a client's first bytes on a TLS port, in milliseconds. On a"
@@ -122,7 +129,8 @@ record NettySettings(
                 settings.number("closeTimeoutMillis", 0, 3_600_000),
                 settings.flag("portUnification"),
                 settings.flag("certReload"),
-                (int) settings.number(FIRST_BYTE, 1, Integer.MAX_VALUE));
+                (int) settings.number(FIRST_BYTE, 1, Integer.MAX_VALUE),
+                (int) settings.number("outstandingHandshakeLimit", 0, Integer.MAX_VALUE));
     }
 
     private static Polling polling(Settings settings) {

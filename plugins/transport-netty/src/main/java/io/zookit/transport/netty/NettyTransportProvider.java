@@ -31,12 +31,14 @@ public final class NettyTransportProvider implements TransportProvider {
                 () -> new Encryption(
                         ServerTls.open(context.settings(), context.clock()),
                         settings.firstByteMillis(),
+                        settings.handshakesMax(),
                         context.threads("tls")));
         if (settings.portUnification()) {
             transport.prepareSecure();
         }
         context.measure("outstanding_tls_handshake", () -> transport.tells(Encryption::handshakes));
         context.measure("unsuccessful_handshake", () -> transport.tells(Encryption::failedHandshakes));
+        context.measure("tls_handshake_exceeded", () -> transport.tells(Encryption::rejectedHandshakes));
         context.measure("certificate_days_left", () -> transport.tells(Encryption::certificateDays));
         return transport;
     }

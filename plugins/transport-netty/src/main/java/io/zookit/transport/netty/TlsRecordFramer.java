@@ -132,6 +132,15 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     private void begin(ChannelHandlerContext reading, NettyConnection to) {
+        if (!encryption.tryBeginHandshake()) {
+            encryption
+                    .failures()
+                    .tell(
+                            to.peer().remoteAddress(),
+                            "too many handshakes are in progress; see netty.server.outstandingHandshake.limit");
+            to.close();
+            return;
+        }
         SslHandler handler = encryption.handler(to.peer(), this::runElsewhere);
         tls = handler;
         side = new TlsState(handler);

@@ -46,6 +46,7 @@ class EncryptionTest {
         Encryption encryption = new Encryption(
                 ServerTls.open(settings, ServerClock.system()),
                 1000,
+                0,
                 work -> made.incrementAndGet() == 1 ? new MissingThread() : new Thread(work));
         writeKeys(200);
         encryption.look(true);

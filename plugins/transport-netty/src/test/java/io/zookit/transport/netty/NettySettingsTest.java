@@ -52,7 +52,7 @@ class NettySettingsTest {
                 "portUnification", "true",
                 "certReload", "false",
                 "ssl.handshakeDetectionTimeoutMillis", "5")));
-        assertEquals(new NettySettings(3, NettySettings.Polling.OFF, true, 10, 10, 9, 7, true, false, 5), settings);
+        assertEquals(new NettySettings(3, NettySettings.Polling.OFF, true, 10, 10, 9, 7, true, false, 5, 0), settings);
     }
 
     @Test

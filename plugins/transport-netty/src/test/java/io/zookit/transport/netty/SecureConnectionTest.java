@@ -33,6 +33,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
@@ -133,6 +134,32 @@ class SecureConnectionTest {
             assertEquals("CN=client", hear(client, 9));
         }
         assertEquals(List.of(0, 0, 0), List.copyOf(names.knownAtFirst()));
+    }
+
+    @Test
+    void aHandshakeAboveTheLimitIsRejectedUntilAnotherEnds() throws Exception {
+        InetSocketAddress address =
+                transport("outstandingHandshakeLimit", "1", "threads", "1").startSecure(ANY, -1, Dialogue.echo());
+        SSLEngine stalled = context.createSSLEngine();
+        stalled.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(stalled.getSession().getPacketBufferSize());
+        stalled.wrap(ByteBuffer.allocate(0), hello);
+        try (Socket first = new Socket(address.getAddress(), address.getPort())) {
+            first.setSoTimeout(PATIENCE_MILLIS);
+            first.getOutputStream().write(hello.array(), 0, hello.position());
+            assertEquals(22, first.getInputStream().read(), "the server's first handshake record");
+
+            assertThrows(IOException.class, connect(address)::startHandshake);
+
+            first.shutdownOutput();
+            first.getInputStream().readAllBytes();
+        }
+        // Neither an aborted nor a completed handshake counts against the limit.
+        for (int i = 0; i < 2; i++) {
+            SSLSocket client = connect(address);
+            say(client, "hello");
+            assertEquals("hello", hear(client, 5));
+        }
     }
 
     /** Records arrive in pieces of any length, also the first. */
