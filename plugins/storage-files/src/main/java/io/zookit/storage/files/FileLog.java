@@ -191,7 +191,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     private void write(ByteBuffer entries) throws IOException {
-        if (rollBeforePending) {
+        if (rollBeforePending || (writing != null && writing.entry().end() > options.fileBytesMax())) {
             finishFile();
         }
         LogFileWriter current = writing;

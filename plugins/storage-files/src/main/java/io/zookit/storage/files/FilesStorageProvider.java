@@ -16,6 +16,11 @@ public final class FilesStorageProvider implements DiskStorageProvider {
             "65536",
             "The preallocation step of a log file in kilobytes, from 4 to 1048576.",
             List.of("preAllocSize"));
+    private static final Setting FILE_KILOBYTES = new Setting(
+            "txnLogSizeLimitInKb",
+            "0",
+            "The size in kilobytes above which a new log file is started; 0 starts one only with each snapshot.",
+            List.of("txnLogSizeLimitInKb"));
     private static final Setting FORCE_SYNC = new Setting(
             "forceSync",
             "yes",
@@ -46,7 +51,7 @@ public final class FilesStorageProvider implements DiskStorageProvider {
 
     @Override
     public List<Setting> settings() {
-        return List.of(GROWTH_KILOBYTES, FORCE_SYNC, SYNC_WARNING_MILLIS, COMPRESSION);
+        return List.of(GROWTH_KILOBYTES, FILE_KILOBYTES, FORCE_SYNC, SYNC_WARNING_MILLIS, COMPRESSION);
     }
 
     @Override
@@ -57,10 +62,12 @@ public final class FilesStorageProvider implements DiskStorageProvider {
     @Override
     public Storage create(PluginContext context, DiskCalls disk) {
         Settings settings = context.settings();
+        long fileKilobytes = settings.number(FILE_KILOBYTES.name(), 0, Long.MAX_VALUE / 1024);
         LogOptions options = new LogOptions(
                 1024 * settings.number(GROWTH_KILOBYTES.name(), GROWTH_KILOBYTES_MIN, GROWTH_KILOBYTES_MAX),
                 settings.flag(FORCE_SYNC.name()),
-                settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
+                settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE),
+                fileKilobytes == 0 ? Long.MAX_VALUE : 1024 * fileKilobytes);
         return new FilesStorage(
                 disk, context.dataDirectory(), context.logDirectory(), options, packing(settings), context.clock());
     }

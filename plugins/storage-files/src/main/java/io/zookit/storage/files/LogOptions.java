@@ -6,5 +6,11 @@ package io.zookit.storage.files;
  * @param growthBytes the increment by which a log file is extended ahead of its entries
  * @param force whether a sync flushes the file to the disk
  * @param syncWarningMillis the sync duration above which a warning is logged
+ * @param fileBytesMax the size above which the next sync starts a new file
  */
-record LogOptions(long growthBytes, boolean force, long syncWarningMillis) {}
+record LogOptions(long growthBytes, boolean force, long syncWarningMillis, long fileBytesMax) {
+    /** Creates settings without a limit on the file size. */
+    LogOptions(long growthBytes, boolean force, long syncWarningMillis) {
+        this(growthBytes, force, syncWarningMillis, Long.MAX_VALUE);
+    }
+}
