@@ -32,13 +32,15 @@ secure_modules=()
 case "$1" in
   backup | restore | recover | undelete | top | status | move-leader | drain | member) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
 esac
-# check-config compares the data with the server's heap, so it runs with the same one.
+# check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.
+server_properties=()
 heap_flags=("-Xmx${ZK_SERVER_HEAP}m")
 if [ "$1" = check-config ]; then
   read_flags "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do
     case "$flag" in
       -Xmx* | -XX:[+-]UseCompressedOops | -XX:G1HeapRegionSize=*) heap_flags+=("$flag") ;;
+      -Dzookeeper.* | -Djute.* | -Dreadonlymode.* | -Dznode.* | -Djava.security.*) server_properties+=("$flag") ;;
     esac
   done
 fi
@@ -53,6 +55,7 @@ fi
 # What a tool has to say it prints; the log of the parts it uses would only repeat it.
 exec "${java_command[@]}" \
   "${heap_flags[@]}" \
+  "${server_properties[@]}" \
   "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider" \
   "-Dslf4j.internal.verbosity=ERROR" \
   "${user_flags[@]}" \

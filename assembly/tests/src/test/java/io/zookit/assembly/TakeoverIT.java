@@ -167,6 +167,10 @@ class TakeoverIT {
 
         String refused = exchange(1, check("zoo.cfg"));
         assertTrue(refused.contains("plugin.storage=files") && refused.contains("No member was stopped"), refused);
+        String start = "--start-zookit=\"%s\" start \"$ZK_PORT/zoo.cfg\"".formatted(DISTRIBUTION.script());
+        String derived =
+                takeover(1, "--yes", start, "--stop-apache=false", "--start-apache=false", "--stop-zookit=false");
+        assertTrue(derived.contains("plugin.storage=files") && derived.contains("No member was stopped"), derived);
         assertEquals(Set.of("apache"), versions());
 
         AtomicInteger written = new AtomicInteger();

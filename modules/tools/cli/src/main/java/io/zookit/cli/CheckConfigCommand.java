@@ -50,7 +50,11 @@ final class CheckConfigCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The configuration file.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The configuration file. The default is the one that zkServer.sh uses.")
     private String file = "";
 
     @Option(
@@ -67,6 +71,9 @@ final class CheckConfigCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = Console.require(spec).commandLine().getOut();
         Main tools = Console.require(main);
+        if (file.isEmpty()) {
+            file = tools.properties().getOrDefault("zookit.config", "zoo.cfg");
+        }
         Config config = Config.read(List.of(file), tools.properties());
         StartupCheck check = configOnly
                 ? StartupCheck.ofConfiguration(config, tools.pluginSource())

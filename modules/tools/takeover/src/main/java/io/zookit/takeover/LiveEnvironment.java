@@ -11,6 +11,8 @@ import java.lang.ProcessBuilder.Redirect;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,8 @@ final class LiveEnvironment implements Environment {
     private static final String REFUSED = "not in the whitelist";
     /** The znode that holds the membership since ZooKeeper 3.5. */
     private static final String CONFIGURATION = "/zookeeper/config";
+    /** The start of the last line that check-config prints. */
+    private static final String VERDICT = "a server would ";
 
     /** The key of an operator command: an action on a kind of server. */
     record Purpose(Action action, ServerKind kind) {}
@@ -107,10 +111,31 @@ final class LiveEnvironment implements Environment {
         if (command == null) {
             throw new IllegalStateException("no command is configured to " + action + " " + kind);
         }
+        return action == Action.DERIVED_CHECK ? runDerivedCheck(command, place) : run(command, place, Redirect.INHERIT);
+    }
+
+    /** The exit codes of ssh, sudo and the shell overlap with those of check-config, so its output decides. */
+    private int runDerivedCheck(String command, MemberAddress place) {
+        try {
+            Path file = Files.createTempFile("zookit-check-", ".txt");
+            try {
+                int code = run(command, place, Redirect.to(file.toFile()));
+                String report = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+                output.print(report);
+                return report.lines().anyMatch(line -> line.startsWith(VERDICT)) ? code : NO_VERDICT;
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot store the output of: " + command, e);
+        }
+    }
+
+    private int run(String command, MemberAddress place, Redirect standardOutput) {
         // Keep the terminal's input from the command: ssh would consume the operator's responses.
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(Redirect.from(new java.io.File("/dev/null")))
-                .redirectOutput(Redirect.INHERIT)
+                .redirectOutput(standardOutput)
                 .redirectError(Redirect.INHERIT);
         builder.environment().put("ZK_HOST", place.host());
         builder.environment().put("ZK_PORT", Integer.toString(place.port()));

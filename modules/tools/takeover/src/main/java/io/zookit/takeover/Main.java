@@ -69,10 +69,11 @@ public final class Main {
             }
         });
         int exchangeCommands = commands.size();
-        boolean checks = parsed.hasMatchedOption(CHECK_OPTION);
-        if (checks) {
-            commands.put(new Purpose(Action.CHECK, ServerKind.ZOOKIT), parsed.matchedOptionValue(CHECK_OPTION, ""));
-        }
+        Action check = parsed.hasMatchedOption(CHECK_OPTION) ? Action.CHECK : Action.DERIVED_CHECK;
+        Optional<String> checkCommand = check == Action.CHECK
+                ? Optional.of(parsed.matchedOptionValue(CHECK_OPTION, ""))
+                : DerivedCheck.of(parsed.matchedOptionValue("--start-zookit", ""));
+        checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
         boolean asks = !parsed.hasMatchedOption("--yes");
         long patienceMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", PATIENCE_SECONDS));
         Environment site =
@@ -83,12 +84,17 @@ public final class Main {
         if (!takeover.plan(target) && !(canExchange && takeover.startMissing() && takeover.plan(target))) {
             return EXIT_NOT_DONE;
         }
-        if (target == ServerKind.ZOOKIT && checks && !takeover.checkConfigurations()) {
-            return EXIT_NOT_DONE;
-        }
-        if (target == ServerKind.ZOOKIT && !checks) {
+        if (target == ServerKind.ZOOKIT && checkCommand.isEmpty()) {
             site.say("Warning: the members' configurations were not checked. Add " + CHECK_OPTION
                     + " with a command that runs zkTool.sh check-config on each member.");
+        } else if (target == ServerKind.ZOOKIT) {
+            if (check == Action.DERIVED_CHECK) {
+                site.say("Check derived from --start-zookit (" + CHECK_OPTION + " overrides it): "
+                        + checkCommand.orElseThrow());
+            }
+            if (!takeover.checkConfigurations(check)) {
+                return EXIT_NOT_DONE;
+            }
         }
         if (exchangeCommands == 0) {
             site.say(
@@ -125,10 +131,11 @@ public final class Main {
                 .paramLabel("HOST:PORT,...")
                 .description("The client address of every member, including observers.")
                 .build());
-        command.addOption(
-                text(
-                        CHECK_OPTION,
-                        "Runs zkTool.sh check-config on a member. It must succeed for all members before the first one is stopped."));
+        command.addOption(text(
+                CHECK_OPTION,
+                "Runs zkTool.sh check-config on a member. It must succeed for all members before the first one is stopped."
+                        + " By default it is derived from --start-zookit, if that is a single call of zkServer.sh start or"
+                        + " systemctl start zookit."));
         command.addOption(text("--stop-apache", "Stops Apache ZooKeeper on a member."));
         command.addOption(text("--start-zookit", "Starts Zookit on a member, with the existing data."));
         command.addOption(text("--stop-zookit", "Stops Zookit on a member, for a rollback."));

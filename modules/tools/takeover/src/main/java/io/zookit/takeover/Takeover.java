@@ -90,14 +90,17 @@ final class Takeover {
     /**
      * Runs the check command for every member that is to become a Zookit server.
      *
-     * @return whether all checks passed
+     * @return whether no check failed
      */
-    boolean checkConfigurations() {
+    boolean checkConfigurations(Action check) {
         List<String> failed = new ArrayList<>();
         for (MemberAddress place : look().toBecome(ServerKind.ZOOKIT)) {
             site.say("Checking the configuration of " + place + ".");
-            int code = site.run(Action.CHECK, ServerKind.ZOOKIT, place);
-            if (code != 0) {
+            int code = site.run(check, ServerKind.ZOOKIT, place);
+            if (check == Action.DERIVED_CHECK && code == Environment.NO_VERDICT) {
+                site.say("Warning: the configuration of " + place + " was not checked, because check-config could not"
+                        + " be run there. Supply a command that runs it with --check-zookit.");
+            } else if (code != 0) {
                 failed.add(place + " (exit code " + code + ")");
             }
         }

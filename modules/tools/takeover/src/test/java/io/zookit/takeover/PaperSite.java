@@ -103,6 +103,9 @@ final class PaperSite implements Environment {
     @Override
     public int run(Action action, ServerKind kind, MemberAddress place) {
         done.add(action + " " + kind + " " + place.host());
+        if (action == Action.DERIVED_CHECK) {
+            return broken.contains(place) ? 2 : NO_VERDICT;
+        }
         if (action == Action.CHECK) {
             return broken.contains(place) ? 2 : 0;
         }

@@ -37,11 +37,20 @@ class TakeoverTest {
 
     @Test
     void everyConfigurationIsCheckedAndEveryFailureIsNamed() {
-        assertTrue(takeover.checkConfigurations());
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
         assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), site.done);
         site.broken.addAll(List.of(MemberAddress.parse("a"), MemberAddress.parse("b")));
-        assertFalse(takeover.checkConfigurations());
+        assertFalse(takeover.checkConfigurations(Environment.Action.CHECK));
         assertTrue(said().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), said());
+    }
+
+    @Test
+    void aDerivedCheckStopsTheMigrationOnlyIfItCouldRun() {
+        assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
+        assertTrue(said().contains("the configuration of a:2181 was not checked"), said());
+        site.broken.add(MemberAddress.parse("b"));
+        assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
+        assertTrue(said().contains("failed for b:2181 (exit code 2)."), said());
     }
 
     @Test

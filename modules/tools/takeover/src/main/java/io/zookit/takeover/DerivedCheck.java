@@ -1,0 +1,67 @@
+package io.zookit.takeover;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Derives the command that runs {@code check-config} on a member from the command that starts Zookit there.
+ *
+ * <p>The check runs while Apache ZooKeeper is serving, so it must have no side effects. Only a single call of {@code
+ * zkServer.sh} or of the packaged systemd unit is recognized, optionally through {@code ssh}, {@code sudo} and {@code
+ * env}. Any other command might also convert the data or create a container.
+ */
+final class DerivedCheck {
+    private static final Pattern COMPOUND = Pattern.compile("[;&|<>`#()\\n]");
+
+    private static final String WORD = "(?:\"[^\"]*\"|'[^']*'|[^\\s\"'])++";
+    private static final String SSH = "ssh(?:\\s+-[bcEeFIiJlmOopS]\\s+" + WORD + "|\\s+-\\S+)*+\\s+" + WORD + "\\s+";
+    private static final String SUDO = "sudo(?:\\s+-[gu]\\s+" + WORD + "|\\s+-\\S+)*+\\s+";
+    private static final String WRAPPERS = "(?:" + SUDO + "|env\\s+|\\w+=" + WORD + "\\s+)*";
+
+    /** Everything before the program, including a quote that encloses the remote command. */
+    private static final String PREFIX = "(?<prefix>" + WRAPPERS + "(?:" + SSH + "[\"']??" + WRAPPERS + ")?)";
+
+    private static final Pattern SCRIPT = Pattern.compile(PREFIX
+            + "(?<directory>\"[^\"]*/(?=zkServer\\.sh\")|\\S*/|)zkServer\\.sh(?<quote>\"?)(?:\\s+--config\\s+(?<config>"
+            + WORD + "))?"
+            + "\\s+start(?:\\s+(?<file>" + WORD + "))?(?<end>[\"']?)");
+    private static final Pattern UNIT =
+            Pattern.compile(PREFIX + "systemctl\\s+start\\s+zookit(?:\\.service)?(?<end>[\"']?)");
+
+    /** The unit's user and drop-in files are unknown, so the data directory is left alone. */
+    private static final String UNIT_CHECK =
+            "/opt/zookit/bin/zkTool.sh --config /etc/zookit check-config --config-only";
+
+    private DerivedCheck() {}
+
+    /** Returns the check for a start command, or empty if that command is not recognized. */
+    static Optional<String> of(String startCommand) {
+        if (COMPOUND.matcher(startCommand).find()) {
+            return Optional.empty();
+        }
+        Matcher unit = UNIT.matcher(startCommand.strip());
+        if (unit.matches()) {
+            return Optional.of(unit.group("prefix") + UNIT_CHECK + unit.group("end"));
+        }
+        Matcher script = SCRIPT.matcher(startCommand.strip());
+        return script.matches() ? ofScript(script) : Optional.empty();
+    }
+
+    private static Optional<String> ofScript(Matcher script) {
+        String config = script.group("config");
+        String file = script.group("file");
+        String tool = script.group("prefix") + script.group("directory") + "zkTool.sh" + script.group("quote")
+                + (config == null ? "" : " --config " + config) + " check-config";
+        if (file == null) {
+            return Optional.of(tool + script.group("end"));
+        }
+        // zkServer.sh resolves a name without a slash against the configuration directory, and zkTool.sh does not.
+        if (file.contains("/")) {
+            return Optional.of(tool + " " + file + script.group("end"));
+        }
+        return config == null || file.contains("$")
+                ? Optional.empty()
+                : Optional.of(tool + " " + config + "/" + file + script.group("end"));
+    }
+}

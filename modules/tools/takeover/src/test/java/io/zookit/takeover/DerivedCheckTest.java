@@ -1,0 +1,59 @@
+package io.zookit.takeover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DerivedCheckTest {
+    private static void assertDerived(String start, String check) {
+        assertEquals(Optional.of(check), DerivedCheck.of(start), start);
+    }
+
+    @Test
+    void theCheckKeepsTheHostUserEnvironmentAndFileOfTheScript() {
+        assertDerived("zkServer.sh start", "zkTool.sh check-config");
+        assertDerived(
+                "ssh -p 22 -oBatchMode=yes \"$ZK_HOST\" sudo -n -u zk env A=b /z/bin/zkServer.sh start /etc/zoo.cfg",
+                "ssh -p 22 -oBatchMode=yes \"$ZK_HOST\" sudo -n -u zk env A=b /z/bin/zkTool.sh check-config /etc/zoo.cfg");
+        assertDerived(
+                "ssh $ZK_HOST 'sudo /z/bin/zkServer.sh --config /etc/z start'",
+                "ssh $ZK_HOST 'sudo /z/bin/zkTool.sh --config /etc/z check-config'");
+        assertDerived(
+                "ssh $ZK_HOST \"/z/zkServer.sh start /etc/$ZK_PORT.cfg\"",
+                "ssh $ZK_HOST \"/z/zkTool.sh check-config /etc/$ZK_PORT.cfg\"");
+        assertDerived(
+                "ZOO_LOG_DIR=\"/my logs\" \"/my bin/zkServer.sh\" start \"$ZK_PORT/zoo.cfg\"",
+                "ZOO_LOG_DIR=\"/my logs\" \"/my bin/zkTool.sh\" check-config \"$ZK_PORT/zoo.cfg\"");
+        assertDerived(
+                "bin/zkServer.sh --config /etc/z start one.cfg",
+                "bin/zkTool.sh --config /etc/z check-config /etc/z/one.cfg");
+    }
+
+    @Test
+    void thePackagedUnitIsCheckedWithoutItsData() {
+        String check = "/opt/zookit/bin/zkTool.sh --config /etc/zookit check-config --config-only";
+        assertDerived("ssh \"$ZK_HOST\" sudo systemctl start zookit", "ssh \"$ZK_HOST\" sudo " + check);
+        assertDerived("ssh root@$ZK_HOST 'systemctl start zookit.service'", "ssh root@$ZK_HOST '" + check + "'");
+    }
+
+    @Test
+    void aCommandThatMayHaveOtherEffectsIsNotRunEarly() {
+        for (String start : List.of(
+                "",
+                "zkTool.sh convert files:/d mapdb:/d && zkServer.sh start",
+                "ssh h 'convert.sh; zkServer.sh start'",
+                "convert.sh\nzkServer.sh start",
+                "A=$(convert.sh) zkServer.sh start",
+                "zkServer.sh start > /var/log/zk",
+                "ssh h docker run --name zookit image zkServer.sh start",
+                "ssh h \"wrapper /bin/zkServer.sh start\"",
+                "wrapper /bin/zkServer.sh start",
+                "my-zkServer.sh start",
+                "zkServer.sh start other.cfg",
+                "systemctl start zookit@2")) {
+            assertEquals(Optional.empty(), DerivedCheck.of(start), start);
+        }
+    }
+}
