@@ -23,6 +23,11 @@ final class EnsembleKeys {
             "it tunes an internal of ZooKeeper's replication that Zookit does not have";
     static final String FOR_TESTS = "it exists only for ZooKeeper's own tests";
 
+    private static final String OBSERVERS_STORE =
+            "observers always write their log and snapshots, so they need the same"
+                    + " disk space and speed as followers";
+    private static final ValueForm DELAY = number(0, Integer.MAX_VALUE, "ms").orLeast();
+
     static final List<Key> KEYS = List.of(
             file(
                     "server.N",
@@ -67,7 +72,7 @@ final class EnsembleKeys {
             file("connectToLearnerMasterLimit", TICKS, 0, "The time that a learner may take to connect to the leader.")
                     .without("initLimit covers both connecting and synchronizing"),
             file("syncEnabled", SWITCH, true, "Makes observers write their log and snapshots to disk.")
-                    .without("observers always store their data"),
+                    .without(OBSERVERS_STORE),
             file(
                     "localSessionsEnabled",
                     SWITCH,
@@ -84,7 +89,9 @@ final class EnsembleKeys {
             file("observerMasterPort", PORT, 0, "The port on which followers serve observers.")
                     .ofPlugin(),
             file("oraclePath", PATH, "", "The file that breaks the tie in an ensemble of two.")
-                    .without("a quorum is always a majority; an ensemble of two needs both members"),
+                    .without(
+                            "a member that continues alone can lose acknowledged writes. An ensemble of two stops serving when"
+                                    + " either member fails; add a third voter"),
             file(
                             "quorumListenOnAllIPs",
                             SWITCH,
@@ -131,16 +138,16 @@ final class EnsembleKeys {
                     .without("a new leader waits for at most initLimit"),
             prefixed(
                             "leader.maxConcurrentSnapSyncs",
-                            COUNT,
+                            number(1, Integer.MAX_VALUE, "").orDefault(),
                             10,
-                            "The maximum number of learners that receive a snapshot at a time.")
-                    .without("the leader does not throttle synchronization"),
+                            "An observer that needs a snapshot waits while this many learners are receiving one. Voters never wait.")
+                    .ofPlugin(),
             prefixed(
                             "leader.maxConcurrentDiffSyncs",
-                            COUNT,
+                            number(1, Integer.MAX_VALUE, "").orDefault(),
                             100,
-                            "The maximum number of learners that receive missing transactions at a time.")
-                    .without("the leader does not throttle synchronization"),
+                            "An observer that needs only transactions waits while this many learners are receiving them.")
+                    .ofPlugin(),
             prefixed("leader.closeSocketAsync", SWITCH, false, "Closes learner connections asynchronously.")
                     .without(MEMBERS_DO_WITHOUT),
             prefixed(
@@ -171,16 +178,20 @@ final class EnsembleKeys {
                     .without(MEMBERS_DO_WITHOUT),
             prefixed("learner.asyncSending", SWITCH, false, "Sends packets to the leader from a separate thread.")
                     .without(MEMBERS_DO_WITHOUT),
-            prefixed("observer.reconnectDelayMs", MILLIS, 0, "The maximum random delay before an observer reconnects.")
-                    .without("observers reconnect without a configurable delay"),
+            prefixed(
+                            "observer.reconnectDelayMs",
+                            DELAY,
+                            0,
+                            "The maximum random delay before an observer connects to the leader or an observer master.")
+                    .ofPlugin(),
             prefixed(
                             "observer.election.DelayMs",
-                            MILLIS,
-                            200,
-                            "The maximum random delay before an observer looks for a leader.")
-                    .without("observers reconnect without a configurable delay"),
+                            DELAY,
+                            0,
+                            "The maximum random delay before a disconnected observer looks for a leader.")
+                    .ofPlugin(),
             prefixed("observer.syncEnabled", SWITCH, true, "Makes observers write their log and snapshots to disk.")
-                    .without("observers always store their data"),
+                    .without(OBSERVERS_STORE),
             prefixed("observerMaster.sizeLimit", BYTES, 33_554_432, "Proposals kept for observers.")
                     .without(MEMBERS_DO_WITHOUT),
             prefixed(

@@ -70,10 +70,11 @@ final class NetworkKeys {
                     .without(OWN_THREADS),
             prefixed(
                             "netty.server.outstandingHandshake.limit",
-                            COUNT,
-                            -1,
-                            "The maximum number of concurrent TLS handshakes.")
-                    .without(HANDSHAKES),
+                            ValueForm.number(0, Integer.MAX_VALUE, "").orLeast(),
+                            0,
+                            "The maximum number of concurrent TLS handshakes of clients, above which new connections are"
+                                    + " closed; 0 or less disables the limit.")
+                    .ofPlugin(),
             prefixed(
                             "netty.server.earlyDropSecureConnectionHandshakes",
                             SWITCH,

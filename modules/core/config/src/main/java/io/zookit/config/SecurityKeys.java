@@ -208,11 +208,10 @@ final class SecurityKeys {
                     false,
                     "Requires a client's certificate to match the IP address that it connects from."),
             tls(
-                            "allowReverseDnsLookup",
-                            SWITCH,
-                            false,
-                            "Matches a client's certificate against the reverse DNS name of its address.")
-                    .without("client certificates are matched against IP addresses only"),
+                    "allowReverseDnsLookup",
+                    SWITCH,
+                    false,
+                    "With ssl.clientHostnameVerification, also accepts a certificate for the reverse DNS name of the client's address."),
             tls("crl", SWITCH, false, "Checks certificates against revocation lists (CRLs)."),
             tls("ocsp", SWITCH, false, "Checks certificates with OCSP."),
             tls("clientAuth", TEXT, "need", "Whether clients must present a certificate: need, want or none."),
@@ -227,7 +226,8 @@ final class SecurityKeys {
                     "x509",
                     "The scheme that authenticates client certificates. Any value other than x509 fails startup."),
             tls("sslProvider", TEXT, "JDK", "The TLS implementation.")
-                    .without("the JDK's implementation is always used"),
+                    .without(
+                            "the JDK's TLS implementation is always used, so ssl.ciphersuites must use the JDK's names"),
             certificate(
                     "clientCertIdType",
                     TEXT,

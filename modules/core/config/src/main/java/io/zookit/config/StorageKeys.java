@@ -51,17 +51,17 @@ final class StorageKeys {
                             + " disables the limit. Each server picks a threshold between half and all of it."),
             prefixed(
                             "txnLogSizeLimitInKb",
-                            number(-1, Long.MAX_VALUE / 1024, "KB"),
-                            -1,
-                            "The size at which a new log file is started.")
-                    .without("mapdb sizes its log files by preAllocSize, and snapSizeLimitInKb bounds the log between"
-                            + " snapshots"),
+                            number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
+                            0,
+                            "With plugin.storage=files, the size above which a new log file is started; 0 or less disables"
+                                    + " the limit. The log files of mapdb have the size preAllocSize.")
+                    .ofPlugin(),
             prefixed(
                             "commitLogCount",
                             COUNT,
                             500,
                             "The number of recent transactions kept in memory to synchronize learners.")
-                    .without("that cache is limited by its size in bytes"),
+                    .without("up to 500 are kept in memory, and learners receive older ones from the log"),
             prefixed(
                             "snapshotSizeFactor",
                             DECIMAL,

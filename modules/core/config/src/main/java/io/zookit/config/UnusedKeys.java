@@ -8,6 +8,9 @@ import java.util.Set;
 
 /** Reports the keys that have no effect, so that none is ignored silently. */
 final class UnusedKeys {
+    /** Ignored keys whose users would otherwise lose availability or data unexpectedly. */
+    private static final Set<String> CONSEQUENTIAL = Set.of("oraclePath", "emulate353TTLNodes");
+
     private UnusedKeys() {}
 
     static List<Problem> find(Collection<ConfigEntry> entries, Set<String> pluginAliases, boolean strict) {
@@ -22,9 +25,7 @@ final class UnusedKeys {
             } else if (known.get().effect() == Effect.PLUGIN) {
                 problems.add(Problem.note(entry, "has no effect here, because no chosen plugin has this setting."));
             } else if (known.get().effect() == Effect.NONE && !isExpected(entry, known.get())) {
-                problems.add(Problem.note(
-                        entry,
-                        "accepted, has no effect here, because " + known.get().reason() + "."));
+                problems.add(ignored(entry, known.get()));
             }
         }
         return problems;
@@ -41,6 +42,12 @@ final class UnusedKeys {
     /** Returns whether an entry is a system property intended for a client or a start script in the same process. */
     private static boolean isExpected(ConfigEntry entry, Key key) {
         return entry.origin() instanceof Origin.SystemProperty && KeyCatalogue.isForeign(key);
+    }
+
+    private static Problem ignored(ConfigEntry entry, Key key) {
+        String text = "accepted, has no effect here, because " + key.reason() + ".";
+        boolean requested = CONSEQUENTIAL.contains(key.name()) && !entry.value().equalsIgnoreCase(key.defaultValue());
+        return requested ? Problem.warning(entry, text) : Problem.note(entry, text);
     }
 
     private static Problem unknown(ConfigEntry entry, Set<String> pluginAliases, boolean strict) {

@@ -272,6 +272,19 @@ class ConfigTest {
     }
 
     @Test
+    void ignoredKeysThatAffectAvailabilityOrDataAreWarnings() {
+        Problem oracle = unused("oraclePath=/run/oracle\n").get(0);
+        assertEquals(Problem.Severity.WARNING, oracle.severity());
+        assertTrue(oracle.message().contains("stops serving when either member fails"), oracle::message);
+        assertEquals(
+                Problem.Severity.WARNING,
+                unused("emulate353TTLNodes=true\n").get(0).severity());
+        assertEquals(
+                Problem.Severity.NOTE,
+                unused("emulate353TTLNodes=false\n").get(0).severity());
+    }
+
+    @Test
     void aPluginsAliasIsNoUnusedKey() {
         Config config = parse(BASE + "forceSync=no\nnio.numWorkerThreads=16\nmyOwnKey=1\n");
         assertEquals(List.of(), config.unusedKeys(Set.of("forceSync", "nio.numWorkerThreads", "myOwnKey")));

@@ -191,6 +191,7 @@ public final class ApacheSettings implements Function<Path, Map<String, String>>
     private void addNumbers() {
         put("jute.maxbuffer", () -> BinaryInputArchive.maxBuffer);
         put("snapSizeLimitInKb", () -> Math.max(0, ZooKeeperServer.getSnapSizeInBytes() / 1024));
+        put("txnLogSizeLimitInKb", () -> Math.max(0, FileTxnLog.getTxnLogSizeLimit() / 1024));
         put("snapCount", ZooKeeperServer::getSnapCount);
         put("globalOutstandingLimit", () -> Math.max(1, new ZooKeeperServer().getGlobalOutstandingLimit()));
         put("maxCnxns", ApacheSettings::connectionsMax);
@@ -229,6 +230,7 @@ public final class ApacheSettings implements Function<Path, Map<String, String>>
         put(
                 "ssl.clientHostnameVerification",
                 () -> properties.getBoolean(tls.getSslClientHostnameVerificationEnabledProperty()));
+        put("ssl.allowReverseDnsLookup", () -> tls.allowReverseDnsLookup(properties));
         QuorumX509Util quorum = new QuorumX509Util();
         put("ssl.quorum.crl", () -> properties.getBoolean(quorum.getSslCrlEnabledProperty()));
         put("ssl.quorum.ocsp", () -> properties.getBoolean(quorum.getSslOcspEnabledProperty()));
