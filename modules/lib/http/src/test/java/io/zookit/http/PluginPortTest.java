@@ -75,7 +75,8 @@ class PluginPortTest {
                             && failure.endsWith("; set own.port"),
                     failure);
             assertEquals(
-                    "INFO pages on /127.0.0.1:" + number + "/here", log.lines().get(1));
+                    "INFO Serving pages on /127.0.0.1:" + number + "/here",
+                    log.lines().get(1));
             try (Socket client = new Socket(InetAddress.getLoopbackAddress(), number)) {
                 client.getOutputStream()
                         .write("GET /x HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
