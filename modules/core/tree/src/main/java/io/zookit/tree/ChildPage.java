@@ -80,6 +80,20 @@ final class ChildPage {
         return null;
     }
 
+    /** Returns whether a child has the same name as a znode. Reads the znodes only if their hashes are equal. */
+    boolean containsNameOf(Znode node, int hash) {
+        int mask = hashes.length - 1;
+        for (int index = hash & mask; hashes[index] != 0; index = (index + 1) & mask) {
+            if (hashes[index] == (hash | TAKEN)) {
+                Znode child = nodes[index];
+                if (child != null && child.name().equals(node.name())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns whether one more child fits. The maximum load factor is three quarters. */
     boolean hasRoom() {
         return size < slots() - (slots() >>> 2) - (slots() == FIRST_SLOTS ? 1 : 0);

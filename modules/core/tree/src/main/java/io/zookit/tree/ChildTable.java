@@ -87,6 +87,31 @@ final class ChildTable {
 
     /** Adds a child, given the hash of its name, and returns the number of new slots. No child with that name may exist. */
     int add(Znode child, int hash) {
+        nameBytes += child.nameLength();
+        return place(child, hash);
+    }
+
+    /**
+     * Adds children without reading them, which would miss the CPU caches.
+     *
+     * @param hashes the hashes of their names
+     * @param totalNameBytes the total length of their names
+     * @param usage receives the new slots
+     * @return {@code null}, or a child whose name was already taken, in which case the table must be discarded
+     */
+    @Nullable
+    Znode addAll(Znode[] children, int[] hashes, long totalNameBytes, HeapUsage usage) {
+        nameBytes += totalNameBytes;
+        for (int index = 0; index < children.length; index++) {
+            if (page(hashes[index]).containsNameOf(children[index], hashes[index])) {
+                return children[index];
+            }
+            usage.add(HeapUsage.Part.CHILD_SLOT, place(children[index], hashes[index]));
+        }
+        return null;
+    }
+
+    private int place(Znode child, int hash) {
         ChildPage page = page(hash);
         int slotsAdded = 0;
         while (!page.hasRoom()) {
@@ -100,7 +125,6 @@ final class ChildTable {
         }
         page.add(child, hash);
         size++;
-        nameBytes += child.nameLength();
         return slotsAdded;
     }
 

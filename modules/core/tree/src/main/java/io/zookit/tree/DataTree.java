@@ -87,6 +87,11 @@ public final class DataTree {
         return znodes.nodeCount();
     }
 
+    /** Returns the number of znodes that were created, changed or deleted since the tree was created or loaded. */
+    public long changeCount() {
+        return znodes.changeCount();
+    }
+
     /**
      * Returns the number of descendants of a znode, or -1 if it does not exist. Takes time proportional to the result.
      */
@@ -181,7 +186,7 @@ public final class DataTree {
 
     void loaded(ZnodeStore loadedZnodes, long zxid) {
         Check.state(loading && znodes == loadedZnodes, "another load has begun since this one");
-        znodes.quotas.loaded();
+        znodes.loaded();
         loading = false;
         lastZxid = zxid;
         changes.restart(zxid);

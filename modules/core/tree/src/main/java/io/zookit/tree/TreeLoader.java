@@ -5,15 +5,25 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a tree from a snapshot. The tree is cleared when the loader is created. It can be read during the load, but
- * accepts no transactions until {@link #finish}. If loading fails, start over with a new loader. Not thread-safe; used
+ * Loads a tree from a snapshot. The tree is cleared when the loader is created. It is incomplete and accepts no
+ * transactions until {@link #finish}. If loading fails, start over with a new loader. Not thread-safe; used
  * only by the thread that owns the tree.
  */
 public final class TreeLoader {
+    /** The number of children from which further children of a znode are {@linkplain DeferredChildren deferred}. */
+    static final int LARGE_DIRECTORY_CHILDREN = 1 << 10;
+
+    /** Deferred children are linked when they reach this number and an eighth of the tree, which bounds their heap. */
+    private static final int DEFERRED_MIN = 1 << 20;
+
+    private static final int DEFERRED_DIVISOR = 8;
+
     private final DataTree tree;
     private final ZnodeStore znodes;
 
@@ -21,6 +31,13 @@ public final class TreeLoader {
     private String parentPath = "";
 
     private @Nullable Znode parent;
+
+    private final Map<Znode, DeferredChildren> deferred = new LinkedHashMap<>();
+
+    /** The entry of {@link #deferred} for {@link #parent}, if it has been looked up. */
+    private @Nullable DeferredChildren siblings;
+
+    private int deferredCount;
 
     TreeLoader(DataTree tree, ZnodeStore znodes) {
         this.tree = tree;
@@ -34,7 +51,7 @@ public final class TreeLoader {
      * @param data the data from position to limit, which is copied; {@code null} for null data
      * @param acl the ACL
      * @param stat the persisted stat
-     * @throws BrokenSnapshotException if the parent has not been loaded, or the znode is a duplicate
+     * @throws BrokenSnapshotException if the parent has not been loaded, or a duplicate znode is detected
      */
     public void load(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         take(path, copyOf(data), acl, stat);
@@ -61,12 +78,41 @@ public final class TreeLoader {
             if (above == null || slash + 1 == path.length()) {
                 throw broken(path, stat, "comes without its parent");
             }
+            // A znode with a cversion of 0 never had children, so it is unlikely to be looked up as a parent.
+            if (stat.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
+                Znode child = znodes.addUnlinked(path, slash + 1, data, acl, stat, null);
+                defer(above, child, znodes.nameHash(path, slash + 1));
+                return;
+            }
             there = znodes.child(above, path, slash + 1, path.length());
         }
         if (there != null) {
             throw broken(complete, stat, "is there twice");
         }
         znodes.add(above, complete, data, acl, stat, null);
+    }
+
+    private void defer(Znode above, Znode child, int hash) {
+        if (siblings == null) {
+            siblings = deferred.computeIfAbsent(above, absent -> new DeferredChildren(above, parentPath));
+        }
+        siblings.add(child, hash);
+        if (++deferredCount >= Math.max(DEFERRED_MIN, znodes.nodeCount() / DEFERRED_DIVISOR)) {
+            linkDeferred();
+        }
+    }
+
+    private void linkDeferred() {
+        for (DeferredChildren children : deferred.values()) {
+            Znode duplicate = children.link(znodes);
+            if (duplicate != null) {
+                String directory = children.parentPath.equals(ZnodePath.ROOT) ? "" : children.parentPath;
+                throw broken(directory + "/" + duplicate.name(), duplicate.persistedStat(), "is there twice");
+            }
+        }
+        deferred.clear();
+        siblings = null;
+        deferredCount = 0;
     }
 
     private @Nullable Znode parentOf(String path, int slash) {
@@ -76,7 +122,12 @@ public final class TreeLoader {
         int length = Math.max(slash, 1);
         if (parent == null || parentPath.length() != length || !path.startsWith(parentPath)) {
             parent = znodes.find(path, length);
+            if (parent == null) {
+                linkDeferred();
+                parent = znodes.find(path, length);
+            }
             parentPath = path.substring(0, length);
+            siblings = null;
         }
         return parent;
     }
@@ -90,9 +141,10 @@ public final class TreeLoader {
      * Completes the load, after which the tree accepts transactions again.
      *
      * @param zxid the last transaction that the snapshot contains
-     * @throws BrokenSnapshotException if no root was loaded
+     * @throws BrokenSnapshotException if no root was loaded, or a znode was loaded twice
      */
     public void finish(long zxid) {
+        linkDeferred();
         if (znodes.root() == null) {
             throw new BrokenSnapshotException(
                     "the snapshot of " + Zxid.text(zxid) + " has no root znode: it is not usable, load an older one");

@@ -10,6 +10,7 @@ import io.zookit.tree.HeapUsage.Part;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ final class ZnodeStore {
     private long digest;
     private long dataBytes;
     private int nodeCount;
+    private long changeCount;
     private int walkNumber;
     private int unfinishedWalks;
 
@@ -67,6 +69,17 @@ final class ZnodeStore {
 
     int nodeCount() {
         return nodeCount;
+    }
+
+    /** Returns the number of znodes that were created, changed or deleted since the store was created or loaded. */
+    long changeCount() {
+        return changeCount;
+    }
+
+    /** Completes a load. */
+    void loaded() {
+        quotas.loaded();
+        changeCount = 0;
     }
 
     int aclCount() {
@@ -241,6 +254,32 @@ final class ZnodeStore {
             PersistedStat stat,
             @Nullable ProposedChange predicted) {
         int nameStart = path.lastIndexOf('/') + 1;
+        Znode node = addUnlinked(path, nameStart, data, acl, stat, predicted);
+        if (parent == null) {
+            root = node;
+        } else {
+            parent.addChild(node, nameHash(path, nameStart), usage);
+        }
+        changeCount++;
+        if (!quotas.isEmpty()) {
+            quotas.changed(path, 1, node.dataBytes());
+        }
+        return node;
+    }
+
+    /** Returns the hash of the name that starts at the given index of a path. */
+    int nameHash(String path, int nameStart) {
+        return names.of(path, nameStart, path.length());
+    }
+
+    /** Creates a znode and updates the digest, the counters and the indexes, but does not add it to its parent. */
+    Znode addUnlinked(
+            String path,
+            int nameStart,
+            byte @Nullable [] data,
+            List<Acl> acl,
+            PersistedStat stat,
+            @Nullable ProposedChange predicted) {
         boolean digested = digestEnabled && NodeDigest.counts(path);
         boolean ephemeral = owners.isSession(stat.ephemeralOwner());
         Znode node = new Znode(stat, path, nameStart, data, ephemeral, digested, acls.use(acl));
@@ -250,20 +289,18 @@ final class ZnodeStore {
         if (walk != null) {
             walk.created(node);
         }
-        if (parent == null) {
-            root = node;
-        } else {
-            parent.addChild(node, names.of(path, nameStart, path.length()), usage);
-        }
         node.count(usage, 1);
         countIfTransient(node, path, 1);
         owners.add(path, stat.ephemeralOwner());
         nodeCount++;
         dataBytes += path.length() + node.dataBytes();
-        if (!quotas.isEmpty()) {
-            quotas.changed(path, 1, node.dataBytes());
-        }
         return node;
+    }
+
+    /** Adds znodes from {@link #addUnlinked} to a parent that already has children; see {@link ChildTable#addAll}. */
+    @Nullable
+    Znode linkAll(Znode parent, Znode[] children, int[] hashes, long nameBytes) {
+        return Objects.requireNonNull(parent.children(), "children").addAll(children, hashes, nameBytes, usage);
     }
 
     /** Removes a znode and its descendants. It can have descendants only during a replay onto a newer tree. */
@@ -284,6 +321,7 @@ final class ZnodeStore {
         node.count(usage, -1);
         countIfTransient(node, path, -1);
         nodeCount--;
+        changeCount++;
         dataBytes -= path.length() + node.dataBytes();
         setDigest(node, 0);
         if (!quotas.isEmpty()) {
@@ -300,6 +338,7 @@ final class ZnodeStore {
     void setData(Znode node, TxnHeader header, Txn.SetData set, @Nullable ProposedChange predicted) {
         String path = set.path();
         int bytesBefore = node.dataBytes();
+        changeCount++;
         replaceData(node, path, set.data(), header.zxid(), header.timeMillis(), set.version());
         if (node.isDigested()) {
             setDigest(node, digest(path, node, predicted));
@@ -352,6 +391,7 @@ final class ZnodeStore {
     /** Replaces the ACL and the aversion. */
     void setAcl(Znode node, String path, List<Acl> acl, int aversion) {
         beforeChange(node, path, path.length());
+        changeCount++;
         AclTable.SharedAcl former = node.sharedAcl;
         countIfTransient(node, path, -1);
         node.sharedAcl = acls.use(acl);

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TreeLoaderTest {
     private static final PersistedStat STAT = new PersistedStat(3, 4, 5, 6, 7, 8, 9, 0, 10);
+    private static final PersistedStat LEAF = new PersistedStat(3, 4, 5, 6, 7, 0, 0, 0, 3);
     private static final TxnHeader HEADER = new TxnHeader(1, 1, 1, 1);
 
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
@@ -51,6 +52,51 @@ class TreeLoaderTest {
                     List.copyOf(new java.util.TreeSet<>(tree.ephemerals(session))),
                     List.copyOf(new java.util.TreeSet<>(copy.ephemerals(session))));
         }
+    }
+
+    @Test
+    void largeDirectoriesLoadLikeTheyWereCreated() {
+        int children = 20 * TreeLoader.LARGE_DIRECTORY_CHILDREN;
+        TreeLoader loader = tree.startLoad();
+        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.load("/a", null, Acl.OPEN_UNSAFE, STAT);
+        for (int i = 0; i < children; i++) {
+            loader.load("/a/ä" + i, ByteBuffer.allocate(i % 7), Acl.OPEN_UNSAFE, LEAF);
+            loader.load("/" + i, null, Acl.OPEN_UNSAFE, i % 100 == 0 ? STAT : LEAF);
+            if (i % 5_000 == 4_999) {
+                // A fuzzy snapshot can list a child of a znode whose stat shows none.
+                loader.load("/a/ä" + i + "/child", null, Acl.OPEN_UNSAFE, LEAF);
+            }
+        }
+        loader.finish(1);
+
+        assertEquals(2 + 2 * children + 4, tree.nodeCount());
+        assertEquals(children, tree.find("/a").childCount());
+        assertEquals(
+                tree.find("/a").childNames().stream()
+                        .mapToLong(name -> name.length() + 1)
+                        .sum(),
+                tree.find("/a").childNameBytes());
+        for (int i = 0; i < children; i++) {
+            assertEquals(i % 7, tree.find("/a/ä" + i).dataLength());
+            assertEquals(-1, tree.find("/" + i).dataLength());
+        }
+        assertEquals(LEAF, tree.find("/a/ä9999/child").persistedStat());
+        assertEquals(TreeModel.of(tree).digest(), tree.digest());
+        assertEquals(0, tree.changeCount());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/0", "/2000"})
+    void aDuplicateInALargeDirectoryIsRejected(String path) {
+        TreeLoader loader = tree.startLoad();
+        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        for (int i = 0; i < 3 * TreeLoader.LARGE_DIRECTORY_CHILDREN; i++) {
+            loader.load("/" + i, null, Acl.OPEN_UNSAFE, LEAF);
+        }
+        loader.load(path, null, Acl.OPEN_UNSAFE, LEAF);
+        BrokenSnapshotException thrown = assertThrows(BrokenSnapshotException.class, () -> loader.finish(1));
+        assertTrue(thrown.getMessage().startsWith("znode " + path + " "), thrown.getMessage());
     }
 
     @Test

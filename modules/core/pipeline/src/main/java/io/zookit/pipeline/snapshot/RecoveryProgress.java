@@ -1,12 +1,13 @@
 package io.zookit.pipeline.snapshot;
 
 import io.zookit.model.Zxid;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The progress of a recovery. One thread updates it, and any thread may read it. */
 public final class RecoveryProgress {
     private volatile long snapshotZxid;
     private volatile long lastZxid;
-    private volatile long znodes;
+    private final AtomicLong znodes = new AtomicLong();
     private volatile long transactions;
     private volatile long zxid;
 
@@ -23,13 +24,12 @@ public final class RecoveryProgress {
     /** Records that loading of a snapshot has started. */
     public void snapshot(long ofZxid) {
         snapshotZxid = ofZxid;
-        znodes = 0;
+        znodes.set(0);
     }
 
-    // The non-atomic increments are safe because there is only one writer.
-    @SuppressWarnings("NonAtomicVolatileUpdate")
+    // The non-atomic increments are safe because there is only one writer. A lazy store needs no memory fence.
     public void znode() {
-        znodes++;
+        znodes.lazySet(znodes.get() + 1);
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate")
