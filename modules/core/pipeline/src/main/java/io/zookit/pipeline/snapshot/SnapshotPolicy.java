@@ -3,7 +3,7 @@ package io.zookit.pipeline.snapshot;
 /**
  * Determines when a snapshot is due. Writing a snapshot is worthwhile only when the transaction log has grown larger
  * than the data. If {@code outgrowsData} is set, a snapshot is therefore postponed until the log is twice the size of
- * the data. This limits both the extra disk writes and the amount of log that a restart must replay.
+ * the data, or until its replay would exceed the {@link ReplayBudget}.
  *
  * @param transactions the number of transactions between snapshots. The actual threshold is chosen at random
  *     between half of this value and the full value, so that ensemble members do not all write at once.
@@ -51,6 +51,17 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
         return transactionsLogged >= transactionsWanted
                 && bytesLogged >= logBytes
                 && (!outgrowsData || hasOutgrown(bytesLogged, dataBytes));
+    }
+
+    /**
+     * Returns whether a snapshot is due because of the {@link ReplayBudget}. An explicit {@code snapCount} takes
+     * precedence over the budget.
+     *
+     * @param transactionsWanted the randomly chosen transaction threshold
+     * @param usedShare the share of the budget that the log since the last snapshot takes
+     */
+    boolean isReplayTooLong(int transactionsWanted, double usedShare) {
+        return outgrowsData && ReplayBudget.isDue(usedShare, 2.0 * transactionsWanted / transactions - 1);
     }
 
     /** Returns whether a log of the given size has outgrown the data. */

@@ -5,19 +5,25 @@ import java.util.concurrent.TimeUnit;
 /**
  * Throttles a snapshot so that it shares the CPU and the disk with client requests. The tree is traversed in short time
  * slices. An idle server runs the slices back to back. A busy server pauses after each one, so the snapshot takes
- * longer but request latency barely changes.
+ * longer but request latency barely changes. The pauses are shorter if the next snapshot is already due.
  */
 final class SnapshotThrottle {
     /** The longest time that the state thread traverses the tree in one cycle. */
     static final long SLICE_NANOS = 250_000;
+
+    /** The longest slice of a traversal that has fallen behind its {@link ReplayBudget}. */
+    static final long CATCH_UP_SLICE_NANOS = 4_000_000;
 
     /**
      * The ratio of a pause to the preceding slice. Writing the slice's znodes takes about one more slice of CPU time.
      */
     private static final int REST_PER_SLICE = 30;
 
-    /** The longest pause, so that a slice during which the whole process was stalled does not cause a long one. */
-    private static final long REST_MILLIS_MAX = 30;
+    /** The same ratio if the next snapshot is already due. */
+    private static final int OVERDUE_REST_PER_SLICE = 4;
+
+    /** Limits the pause after a slice during which the whole process was stalled. */
+    private static final long SLICE_COUNTED_NANOS_MAX = 1_000_000;
 
     /** How long the server is considered busy after a request. Longer than a log sync, which all clients may await. */
     private static final long BUSY_MILLIS = 20;
@@ -38,10 +44,15 @@ final class SnapshotThrottle {
         }
     }
 
-    /** Records the end of a slice and computes the pause that follows it. */
-    void walked(long nowMillis, long tookNanos) {
-        restEndMillis =
-                nowMillis + Math.min(REST_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(REST_PER_SLICE * tookNanos));
+    /**
+     * Records the end of a slice and computes the pause that follows it.
+     *
+     * @param overdue whether the next snapshot is already due
+     */
+    void walked(long nowMillis, long tookNanos, boolean overdue) {
+        long restNanos =
+                (overdue ? OVERDUE_REST_PER_SLICE : REST_PER_SLICE) * Math.min(tookNanos, SLICE_COUNTED_NANOS_MAX);
+        restEndMillis = nowMillis + TimeUnit.NANOSECONDS.toMillis(restNanos);
     }
 
     /** Returns the earliest time for the next slice. */

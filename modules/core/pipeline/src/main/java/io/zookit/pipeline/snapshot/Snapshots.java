@@ -43,6 +43,9 @@ public final class Snapshots implements AutoCloseable {
     /** The limit that applies until {@link #retainedBytesMax} is called. */
     private static final long RETAINED_BYTES_DEFAULT = 64 << 20;
 
+    /** Without purging, the replay budget applies only while the disk has room for this many snapshots. */
+    private static final int SPARE_SNAPSHOTS = 5;
+
     private static final long NOT_WANTED = Long.MAX_VALUE;
 
     private final ReplicaState state;
@@ -61,7 +64,13 @@ public final class Snapshots implements AutoCloseable {
     private int transactionsWanted;
     private long transactionsBefore;
     private long bytesBefore;
+    private long changesBefore;
     private long bytesToCapture;
+    /** The estimated size of the snapshot in progress. */
+    private long snapshotBytes;
+    /** The {@link ReplayBudget} for the newest snapshot, or for the recovered tree. */
+    private long budgetNanos;
+
     private @Nullable SnapshotWalk walk;
     private long wantedZxid = NOT_WANTED;
     /** Whether the snapshot in progress was requested for a learner or by an operator. */
@@ -75,6 +84,7 @@ public final class Snapshots implements AutoCloseable {
     /** The zxids of the snapshots that were verified by reading them. Used only by the current worker. */
     private final Set<Long> read = new HashSet<>();
 
+    private boolean warnedOfRoom;
     private boolean suspended;
     private volatile @Nullable SnapshotWriteJob writeJob;
     private SnapshotChunk chunk = new SnapshotChunk();
@@ -120,6 +130,14 @@ public final class Snapshots implements AutoCloseable {
         this.random = random;
         this.options = options;
         this.transactionsWanted = drawNext();
+        this.budgetNanos = recoveredBudgetNanos();
+    }
+
+    /** Returns the budget for the loaded snapshot. Assumes that each replayed change has added to the tree. */
+    private long recoveredBudgetNanos() {
+        return ReplayBudget.nanos(
+                (int) Math.max(0, state.tree().nodeCount() - state.tree().changeCount()),
+                Math.max(0, dataBytes() - (logGrowth.bytes() - bytesBefore)));
     }
 
     /** Picks a threshold between half and all of the configured count, so that members do not all write at once. */
@@ -181,6 +199,8 @@ public final class Snapshots implements AutoCloseable {
     public void restart(long replayed, long replayedBytes) {
         transactionsBefore = logGrowth.transactions() - replayed;
         bytesBefore = logGrowth.bytes() - replayedBytes;
+        changesBefore = 0;
+        budgetNanos = recoveredBudgetNanos();
     }
 
     /**
@@ -216,9 +236,37 @@ public final class Snapshots implements AutoCloseable {
 
     private boolean isDue() {
         long transactions = logGrowth.transactions() - transactionsBefore;
-        return transactions >= transactionsWanted
-                && options.policy()
-                        .isDue(transactionsWanted, transactions, logGrowth.bytes() - bytesBefore, dataBytes());
+        SnapshotPolicy policy = options.policy();
+        return policy.isDue(transactionsWanted, transactions, logGrowth.bytes() - bytesBefore, dataBytes())
+                || (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && hasRoomForEarlySnapshot());
+    }
+
+    /** Returns whether a snapshot that only shortens the replay may be written. These must not fill up the disk. */
+    private boolean hasRoomForEarlySnapshot() {
+        boolean hasRoom = options.retained() > 0 || diskSpace.bytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
+        if (!hasRoom && !warnedOfRoom) {
+            LOG.warn(
+                    "Taking fewer snapshots because {} has room for less than {} more and purging is disabled. Recovery"
+                            + " after a crash will take longer. Set autopurge.purgeInterval or free disk space",
+                    storage.location(),
+                    SPARE_SNAPSHOTS);
+            warnedOfRoom = true;
+        }
+        return hasRoom;
+    }
+
+    /** Returns the estimated replay of the log since the last snapshot started, as a share of the budget. */
+    private double usedBudgetShare() {
+        long replayNanos = ReplayBudget.replayNanos(
+                logGrowth.transactions() - transactionsBefore,
+                state.tree().changeCount() - changesBefore,
+                logGrowth.bytes() - bytesBefore,
+                state.tree().nodeCount());
+        return (double) replayNanos / budgetNanos;
+    }
+
+    private boolean isBehind() {
+        return ReplayBudget.isBehind(usedBudgetShare(), 1 - (double) bytesToCapture / snapshotBytes);
     }
 
     private long dataBytes() {
@@ -243,7 +291,10 @@ public final class Snapshots implements AutoCloseable {
         transactionsWanted = drawNext();
         transactionsBefore = logGrowth.transactions();
         bytesBefore = logGrowth.bytes();
-        bytesToCapture = dataBytes();
+        changesBefore = state.tree().changeCount();
+        snapshotBytes = dataBytes();
+        bytesToCapture = snapshotBytes;
+        budgetNanos = ReplayBudget.nanos(state.tree().nodeCount(), snapshotBytes);
         awaited = wantedZxid != NOT_WANTED;
         wantedZxid = NOT_WANTED;
         rollLog.run();
@@ -283,20 +334,21 @@ public final class Snapshots implements AutoCloseable {
         throttle.endCycle(nowMillis, statistics.received() + state.tree().lastZxid());
         if (walk != null && pendingChunks.isEmpty() && (nowMillis >= throttle.nextSliceMillis() || isUrgent())) {
             long beganNanos = clock.monotonicNanos();
-            slice(walking, current, beganNanos + SnapshotThrottle.SLICE_NANOS);
+            slice(walking, current, beganNanos);
             traversedBytes = pendingBytes;
-            throttle.walked(clock.monotonicMillis(), clock.monotonicNanos() - beganNanos);
+            throttle.walked(clock.monotonicMillis(), clock.monotonicNanos() - beganNanos, isDue());
         }
     }
 
     /**
-     * Returns whether to traverse without pauses: a caller is waiting for the snapshot, disk space is low, or the log
-     * has already outgrown the data again.
+     * Returns whether to traverse without pauses: a caller is waiting for the snapshot, disk space is low, the
+     * traversal is behind its budget, or the log has already outgrown the data again.
      */
     private boolean isUrgent() {
         return awaited
                 || wantedZxid != NOT_WANTED
                 || diskSpace.isLow()
+                || isBehind()
                 || SnapshotPolicy.hasOutgrown(logGrowth.bytes() - bytesBefore, dataBytes());
     }
 
@@ -307,14 +359,16 @@ public final class Snapshots implements AutoCloseable {
         return Math.min(resume, backpressure.deadlineMillis());
     }
 
-    private void slice(SnapshotWalk walking, SnapshotWriteJob current, long untilNanos) {
+    private void slice(SnapshotWalk walking, SnapshotWriteJob current, long beganNanos) {
         while (pendingChunks.isEmpty()) {
             if (walking.step(STEP_NODES)) {
                 finish(current);
                 return;
             }
             handOver(current);
-            if (clock.monotonicNanos() >= untilNanos) {
+            long tookNanos = clock.monotonicNanos() - beganNanos;
+            if (tookNanos >= SnapshotThrottle.SLICE_NANOS
+                    && (tookNanos >= SnapshotThrottle.CATCH_UP_SLICE_NANOS || !isBehind())) {
                 announce.run();
                 return;
             }

@@ -1,0 +1,75 @@
+package io.zookit.pipeline.snapshot;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Bounds the log replay after a crash to the time that loading the snapshot takes, or five seconds if that is longer.
+ * A crash replays everything since the start of the last completed snapshot, so the budget has two parts: a snapshot is
+ * due when at most 70% is used, and it must be complete before the other 30% is.
+ *
+ * <p>Times are estimated from counts, so decisions do not depend on the load of the machine. The constants were measured
+ * on two cores. On other hardware, loading and replay change by a similar factor.
+ */
+final class ReplayBudget {
+    private static final long MINIMUM_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long LOAD_NANOS_PER_ZNODE = 200;
+    private static final long NANOS_PER_BYTE = 1;
+    private static final long NANOS_PER_TRANSACTION = 500;
+    private static final long NANOS_PER_CACHED_CHANGE = 500;
+    private static final long NANOS_PER_CHANGE = 2_000;
+
+    /** A tree of up to this many znodes mostly fits in the CPU caches, which makes changes cheaper. */
+    private static final int CACHED_ZNODES_MAX = 200_000;
+
+    /** A snapshot is due at a random point between these shares, so that members do not all write at once. */
+    private static final double DUE_SHARE_MIN = 0.55;
+
+    private static final double DUE_SHARE_MAX = 0.7;
+
+    /** The share in which the traversal must finish. The rest of the budget is for writing its last chunks. */
+    private static final double TRAVERSAL_SHARE = 0.28;
+
+    private ReplayBudget() {}
+
+    /**
+     * Returns the longest acceptable replay.
+     *
+     * @param dataBytes the estimated size of a snapshot
+     */
+    static long nanos(int znodes, long dataBytes) {
+        return Math.max(MINIMUM_NANOS, znodes * LOAD_NANOS_PER_ZNODE + dataBytes * NANOS_PER_BYTE);
+    }
+
+    /**
+     * Estimates the time to replay a part of the log.
+     *
+     * @param changes the number of znodes that the transactions create, change or delete
+     * @param znodes the size of the tree
+     */
+    static long replayNanos(long transactions, long changes, long bytes, int znodes) {
+        return transactions * NANOS_PER_TRANSACTION
+                + changes * (znodes <= CACHED_ZNODES_MAX ? NANOS_PER_CACHED_CHANGE : NANOS_PER_CHANGE)
+                + bytes * NANOS_PER_BYTE;
+    }
+
+    /**
+     * Returns whether a snapshot is due.
+     *
+     * @param usedShare the estimated replay of the log since the last snapshot started, as a share of the budget
+     * @param jitter a random number from 0 to 1, drawn once for each snapshot
+     */
+    static boolean isDue(double usedShare, double jitter) {
+        return usedShare >= DUE_SHARE_MIN + jitter * (DUE_SHARE_MAX - DUE_SHARE_MIN);
+    }
+
+    /**
+     * Returns whether a traversal must speed up to finish within the budget.
+     *
+     * @param usedShare the estimated replay of the log since the traversal started, as a share of the budget
+     * @param capturedShare the share of the snapshot that has been captured
+     */
+    static boolean isBehind(double usedShare, double capturedShare) {
+        return usedShare > capturedShare * TRAVERSAL_SHARE;
+    }
+}

@@ -1,0 +1,230 @@
+package io.zookit.pipeline.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.lmax.disruptor.EventHandler;
+import com.lmax.disruptor.ExceptionHandler;
+import com.lmax.disruptor.RingBuffer;
+import io.zookit.model.Acl;
+import io.zookit.model.OpCode;
+import io.zookit.model.PersistedStat;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.limits.FreeSpaceFloor;
+import io.zookit.pipeline.log.DiskSpaceMonitor;
+import io.zookit.pipeline.log.LogGrowthCounter;
+import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.session.SessionTable;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import io.zookit.tree.ChildListCache;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.TreeListener;
+import io.zookit.tree.TreeLoader;
+import io.zookit.tree.TreeOptions;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Runs the snapshot scheduler under sustained writes, in one thread and with a simulated clock. */
+class SnapshotsTest {
+    private static final int ZNODES = 300_000;
+    private static final int RECORD_BYTES = 170;
+    private static final Txn SET = new Txn.SetData(OpCode.SET_DATA, "/0", new byte[0], 1);
+
+    /** The simulated time between two reads of the clock, which is about one page of a traversal. */
+    private static final long STEP_NANOS = 100_000;
+
+    private final DataTree tree = new DataTree(new TreeOptions(false, false));
+    private final LogGrowthCounter log = new LogGrowthCounter(0, 0);
+    private final SteppedWorker worker = new SteppedWorker();
+    private long nowNanos;
+    private int completed;
+    private long snapshotZxid;
+
+    /** The most transactions that a crash would have had to replay. */
+    private long longestReplay;
+
+    @Test
+    void replayStaysWithinTheBudget() {
+        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), SET, RECORD_BYTES, 500, 7_000);
+
+        assertWithinBudget(1, RECORD_BYTES);
+        assertTrue(completed >= 2 && completed <= 3, completed + " snapshots");
+    }
+
+    @Test
+    void everyOperationOfAMultiCountsTowardTheBudget() {
+        Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
+        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 3_000, 20, 2_000);
+
+        assertWithinBudget(100, 3_000);
+    }
+
+    @Test
+    void snapshotsFollowEachOtherIfSnapCountIsSmall() {
+        // Three simulated seconds with 20,000 writes each.
+        write(scheduler(SnapshotPolicy.byTransactions(5_000), ZNODES), SET, RECORD_BYTES, 20, 3_000);
+
+        assertTrue(completed >= 5, completed + " snapshots");
+    }
+
+    @Test
+    void smallTreeIsNotWrittenBeforeTheLogHasGrownBy256Megabytes() {
+        write(scheduler(SnapshotPolicy.byGrowth(100_000), 1_000), SET, RECORD_BYTES, 500, 3_100);
+
+        assertEquals(0, completed);
+    }
+
+    @Test
+    void logSizeLimitAppliesToFewLargeTransactions() {
+        SnapshotPolicy policy = SnapshotPolicy.byTransactions(100_000).withLogLimit(100_000_000);
+        write(scheduler(policy, 10), SET, 1_000_000, 1, 1_000);
+
+        assertTrue(longestReplay <= 102, longestReplay + " transactions");
+    }
+
+    private void assertWithinBudget(int changes, int recordBytes) {
+        long replayNanos =
+                ReplayBudget.replayNanos(longestReplay, longestReplay * changes, longestReplay * recordBytes, ZNODES);
+        assertTrue(replayNanos <= 5_000_000_000L, longestReplay + " transactions to replay");
+    }
+
+    /** Runs cycles that each apply some writes in one millisecond. */
+    private void write(Snapshots snapshots, Txn txn, int recordBytes, int writesPerCycle, int cycles) {
+        for (int cycle = 0; cycle < cycles; cycle++) {
+            for (int write = 0; write < writesPerCycle; write++) {
+                tree.apply(new TxnHeader(1, 1, tree.lastZxid() + 1, 1), txn, TreeListener.NONE);
+                log.add(recordBytes);
+            }
+            longestReplay = Math.max(longestReplay, tree.lastZxid() - snapshotZxid);
+            nowNanos += 1_000_000;
+            snapshots.endCycle(nowNanos / 1_000_000);
+            worker.run();
+        }
+    }
+
+    private Snapshots scheduler(SnapshotPolicy policy, int znodes) {
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        TreeLoader loader = tree.startLoad();
+        loader.load("/", null, Acl.OPEN_UNSAFE, stat);
+        for (int number = 0; number < znodes; number++) {
+            loader.load("/" + number, ByteBuffer.allocate(100), Acl.OPEN_UNSAFE, stat);
+        }
+        loader.finish(0);
+        SnapshotStore store = answering(SnapshotStore.class, arguments -> new CountingWriter((Long) arguments[0]));
+        Storage storage = answering(Storage.class, arguments -> store);
+        ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
+        return new Snapshots(
+                new ServerContext(state, new ServerRole(true), new SteppingClock(), new Statistics()),
+                new DiskSpaceMonitor(storage, log, FreeSpaceFloor.NONE, () -> 0),
+                storage,
+                log,
+                () -> {},
+                () -> {},
+                () -> {},
+                worker,
+                new Random(1),
+                new SnapshotOptions(policy, 0, false));
+    }
+
+    /** Implements an interface of which only one method is called. */
+    private static <T> T answering(Class<T> type, Function<Object[], Object> answer) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer.apply(arguments)));
+    }
+
+    private final class SteppingClock implements ServerClock {
+        @Override
+        public long wallMillis() {
+            return 0;
+        }
+
+        @Override
+        public long monotonicMillis() {
+            return nowNanos / 1_000_000;
+        }
+
+        @Override
+        public long monotonicNanos() {
+            nowNanos += STEP_NANOS;
+            return nowNanos;
+        }
+    }
+
+    private final class CountingWriter implements SnapshotWriter {
+        private final long zxid;
+        private int znodes;
+
+        CountingWriter(long zxid) {
+            this.zxid = zxid;
+        }
+
+        @Override
+        public void session(long id, int timeoutMillis) {}
+
+        @Override
+        public void node(String path, ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+            znodes++;
+        }
+
+        @Override
+        public void end(Long digest) {
+            assertEquals(tree.nodeCount(), znodes);
+            completed++;
+            snapshotZxid = zxid;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    /** Runs a job only when the test calls {@link #run}. */
+    private static final class SteppedWorker implements Workers, Workers.Worker {
+        private Job job;
+
+        void run() {
+            long delay = 0;
+            while (job != null && delay == 0) {
+                delay = job.work();
+            }
+            if (delay == OVER) {
+                job = null;
+            }
+        }
+
+        @Override
+        public Worker begin(String role, Job started) {
+            job = started;
+            return this;
+        }
+
+        @Override
+        public <T> RingReader read(
+                String role, RingBuffer<T> ring, EventHandler<T> handler, ExceptionHandler<T> failed) {
+            throw new AssertionError("snapshots use no ring");
+        }
+
+        @Override
+        public void pause() {}
+
+        @Override
+        public void wake() {}
+
+        @Override
+        public void join() {
+            run();
+        }
+    }
+}
