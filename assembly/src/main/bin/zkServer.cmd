@@ -9,7 +9,17 @@ if "%~1"=="start-foreground" shift
 if not "%~2"=="" goto unexpected
 if not "%~1"=="" if not exist "%~1" goto unexpected
 if not "%~1"=="" set "ZOOCFG=%~1"
-"%JAVA%" "-Xmx%ZK_SERVER_HEAP%m" "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
+rem Collector options for a large heap, as in zkServer.sh. Any -X option or option file of the user's may conflict, and disables them.
+set "HEAP_OPTIONS="
+setlocal EnableDelayedExpansion
+set "USER_OPTIONS=. !SERVER_JVMFLAGS! !JVMFLAGS! !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS!"
+set "PLAIN_OPTIONS=!USER_OPTIONS:-X=!"
+set "PLAIN_OPTIONS=!PLAIN_OPTIONS:@=!"
+set "LARGE="
+if "!PLAIN_OPTIONS!"=="!USER_OPTIONS!" if %ZK_SERVER_HEAP% GEQ 4000 set "LARGE=yes"
+endlocal & set "LARGE=%LARGE%"
+if defined LARGE set "HEAP_OPTIONS=-XX:+UseG1GC -XX:MaxNewSize=96m -XX:InitialRAMPercentage=75"
+"%JAVA%" "-Xmx%ZK_SERVER_HEAP%m" %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
 exit /b %ERRORLEVEL%
 
 :unexpected

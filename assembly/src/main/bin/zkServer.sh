@@ -146,6 +146,44 @@ find_jars() {
   done
 }
 
+# Adds collector options to java_command for a heap of 4 GB or more, unless the user's options configure the collector.
+add_large_heap_options() {
+  local flag flags heap="" megabytes=0 initial="-XX:InitialRAMPercentage=75" huge_pages="-XX:+UseTransparentHugePages" modes=""
+  # Java reads these variables itself, in this order.
+  read -r -d '' -a flags <<< "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${user_flags[*]} ${_JAVA_OPTIONS:-}"
+  for flag in "${flags[@]}"; do
+    flag="${flag//[\"\']/}"
+    case "$flag" in
+      -Xmx*) heap="${flag#-Xmx}" ;;
+      -XX:MaxHeapSize=*) heap="${flag#*=}" ;;
+      -Xms* | -XX:InitialHeapSize=* | -XX:InitialRAM*) initial="" ;;
+      -XX:?UseTransparentHugePages | -XX:?UseLargePages) huge_pages="" ;;
+      -XX:+UseG1GC) ;;
+      -XX:?Use*GC | -XX:?AggressiveHeap | -Xmn* | -XX:*NewSize* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -Xgc*) return ;;
+      # A file of options may configure the collector too.
+      @* | -XX:Flags=* | -XX:VMOptionsFile=*) return ;;
+    esac
+  done
+  [[ "$heap" =~ ^([0-9]+)([kKmMgGtT]?)$ ]] || return 0
+  megabytes=$((10#${BASH_REMATCH[1]}))
+  case "${BASH_REMATCH[2]}" in
+    "") megabytes=$((megabytes >> 20)) ;;
+    [kK]) megabytes=$((megabytes >> 10)) ;;
+    [gG]) megabytes=$((megabytes << 10)) ;;
+    [tT]) megabytes=$((megabytes << 20)) ;;
+  esac
+  [ "$megabytes" -ge 4000 ] || return 0
+  # A pause copies the new znodes in the young generation, which by default takes at least 5% of the heap.
+  java_command+=("-XX:+UseG1GC" "-XX:MaxNewSize=96m")
+  # A heap that starts small is marked again and again while the snapshot loads. Java limits this size to the maximum heap.
+  [ -z "$initial" ] || java_command+=("$initial")
+  # Huge pages save most page faults and TLB misses. Java warns if the kernel has them disabled.
+  [ ! -r /sys/kernel/mm/transparent_hugepage/enabled ] || read -r modes < /sys/kernel/mm/transparent_hugepage/enabled
+  case "$modes" in
+    *"[madvise]"* | *"[always]"*) [ -z "$huge_pages" ] || java_command+=("$huge_pages") ;;
+  esac
+}
+
 # Fills java_command with everything but the redirections.
 build_java_command() {
   local level console file logback server_path logging_path user_flags
@@ -182,10 +220,7 @@ build_java_command() {
     "-XX:+HeapDumpOnOutOfMemoryError"
     "-XX:OnOutOfMemoryError=kill -9 %p"
   )
-  if [[ "${user_flags[*]}" != *TenuringThreshold* ]]; then
-    # An object lives for one request or for long. By default the collector copies the second kind up to 15 times, while clients wait.
-    java_command+=("-XX:MaxTenuringThreshold=1")
-  fi
+  add_large_heap_options
   if [ -f "$ZOOKEEPER_PREFIX/classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
     # Made by zkArchive.sh. Java checks whether it fits; after a move, or with another Java, it takes what it can and is silent.
     java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
