@@ -25,7 +25,7 @@ final class AddressSelector {
     }
 
     /** A server and one of its resolved addresses. */
-    record Place(Server server, InetAddress address) {
+    record Endpoint(Server server, InetAddress address) {
         /**
          * Starts to connect, and returns whether the connection was established immediately.
          *
@@ -48,15 +48,15 @@ final class AddressSelector {
 
     private final List<Server> servers;
     private final Lookup lookup;
-    private final Random chance;
-    private final Deque<Place> left = new ArrayDeque<>();
+    private final Random random;
+    private final Deque<Endpoint> left = new ArrayDeque<>();
     private int turn;
     private int lastFound = 1;
 
-    AddressSelector(List<Server> servers, Lookup lookup, Random chance) {
+    AddressSelector(List<Server> servers, Lookup lookup, Random random) {
         this.servers = servers;
         this.lookup = lookup;
-        this.chance = chance;
+        this.random = random;
     }
 
     /**
@@ -64,16 +64,16 @@ final class AddressSelector {
      *
      * @throws UnknownHostException if that name does not resolve
      */
-    Place next() throws UnknownHostException {
+    Endpoint next() throws UnknownHostException {
         if (left.isEmpty()) {
             Server server = servers.get(turn);
             turn = (turn + 1) % servers.size();
             List<InetAddress> found = new ArrayList<>(List.of(lookup.addresses(server.host())));
-            Collections.shuffle(found, chance);
+            Collections.shuffle(found, random);
             lastFound = Math.max(1, found.size());
-            found.forEach(address -> left.add(new Place(server, address)));
+            found.forEach(address -> left.add(new Endpoint(server, address)));
         }
-        Place next = left.poll();
+        Endpoint next = left.poll();
         if (next == null) {
             throw new UnknownHostException("no address");
         }
@@ -96,7 +96,7 @@ final class AddressSelector {
     }
 
     /** Makes an address the next one to try. */
-    void prefer(Place place) {
+    void prefer(Endpoint place) {
         left.addFirst(place);
     }
 }

@@ -15,27 +15,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class Call<T> {
     /** Decodes the body of a successful response. */
-    interface Reading<T> {
+    interface Decoder<T> {
         /** @throws ClientException if the body reports an error */
         T read(JuteReader body);
     }
 
     /** The watch that a request sets. */
-    record Watching(Watches.Kind kind, String path, Consumer<WatchEvent> watcher) {}
+    record WatchRegistration(Watches.Kind kind, String path, Consumer<WatchEvent> watcher) {}
 
     /**
      * The watches that a request removes.
      *
      * @param evenAlone whether to remove the watchers locally if no server is connected
      */
-    record Unwatching(WatchType type, String path, boolean evenAlone) {}
+    record WatchRemoval(WatchType type, String path, boolean evenAlone) {}
 
     /**
      * The removal of one watcher from a path; other watchers remain.
      *
      * @param removal the request that removes the server's watch if no other watcher needs it
      */
-    record Undoing(WatchType type, String path, Consumer<WatchEvent> watcher, Call<?> removal) {}
+    record WatcherRemoval(WatchType type, String path, Consumer<WatchEvent> watcher, Call<?> removal) {}
 
     final OpCode operation;
     /** The operation code on the wire. */
@@ -44,19 +44,19 @@ final class Call<T> {
     final String path;
 
     final byte[] body;
-    final Reading<T> reading;
+    final Decoder<T> decoder;
     final CompletableFuture<T> result;
-    private final OutstandingBytesLimit room;
+    private final OutstandingBytesLimit bytesLimit;
 
     @Nullable
-    Watching watching;
+    WatchRegistration watching;
 
     /** Set if the watcher was removed before the watch was registered. */
     @Nullable
-    Undoing undoing;
+    WatcherRemoval watcherRemoval;
 
     @Nullable
-    Unwatching unwatching;
+    WatchRemoval watchRemoval;
 
     /** Whether the request is meaningful only on the current connection, and so is never resent. */
     boolean forThisConnection;
@@ -77,7 +77,7 @@ final class Call<T> {
     /** When the request was put into the output buffer of that connection. */
     long sentAt;
     /** The deadline for getting a connection; set when the I/O thread accepts the call. */
-    long patienceEnds;
+    long connectionDeadline;
     /** The number of connections lost while this was the oldest outstanding request. */
     int losses;
     /** The zxid in the response header; set before the body is decoded. */
@@ -87,16 +87,16 @@ final class Call<T> {
             OpCode operation,
             String path,
             byte[] body,
-            Reading<T> reading,
+            Decoder<T> decoder,
             CompletableFuture<T> result,
-            OutstandingBytesLimit room) {
+            OutstandingBytesLimit bytesLimit) {
         this.operation = operation;
         this.number = operation.code();
         this.path = path;
         this.body = body;
-        this.reading = reading;
+        this.decoder = decoder;
         this.result = result;
-        this.room = room;
+        this.bytesLimit = bytesLimit;
     }
 
     /** Returns whether the request can safely be resent. */
@@ -136,12 +136,12 @@ final class Call<T> {
     Runnable answered(JuteReader reply) {
         T value;
         try {
-            value = reading.read(reply);
+            value = decoder.read(reply);
         } catch (ClientException refusal) {
             return failed(refusal);
         }
         return () -> {
-            room.give(body.length);
+            bytesLimit.release(body.length);
             result.complete(value);
         };
     }
@@ -183,7 +183,7 @@ final class Call<T> {
     private Runnable failed(ClientException cause) {
         ClientException failure = withChroot(cause);
         return () -> {
-            room.give(body.length);
+            bytesLimit.release(body.length);
             result.completeExceptionally(failure);
         };
     }

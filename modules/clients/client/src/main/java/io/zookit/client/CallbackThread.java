@@ -20,9 +20,9 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackThread.class);
 
     /** The limit on bytes that have been read but not yet delivered. */
-    private static final long BEHIND_BYTES_MAX = 8 * 1024 * 1024;
+    private static final long BACKLOG_BYTES_MAX = 8 * 1024 * 1024;
 
-    private static final int CLOSE_PATIENCE_SECONDS = 5;
+    private static final int CLOSE_TIMEOUT_SECONDS = 5;
 
     private final ExecutorService executor;
     private final AtomicLong behind = new AtomicLong();
@@ -50,7 +50,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     }
 
     boolean isBehind() {
-        return behind.get() > BEHIND_BYTES_MAX;
+        return behind.get() > BACKLOG_BYTES_MAX;
     }
 
     @Override
@@ -63,7 +63,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
      *
      * @param bytes the total size of the responses and events behind them, even if they took several reads
      */
-    void handOver(int bytes) {
+    void dispatch(int bytes) {
         List<Runnable> steps = takeGathered();
         if (steps.isEmpty()) {
             return;
@@ -95,7 +95,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
             }
         }
         long before = behind.getAndAdd(-bytes);
-        if (before > BEHIND_BYTES_MAX && before - bytes <= BEHIND_BYTES_MAX) {
+        if (before > BACKLOG_BYTES_MAX && before - bytes <= BACKLOG_BYTES_MAX) {
             caughtUp.run();
         }
     }
@@ -110,7 +110,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     public void close() {
         executor.shutdown();
         try {
-            if (!isCurrent() && !executor.awaitTermination(CLOSE_PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!isCurrent() && !executor.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn("The client was closed while a watcher or listener is still running");
             }
         } catch (InterruptedException interrupted) {

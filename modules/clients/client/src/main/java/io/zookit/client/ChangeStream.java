@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangeStream implements AutoCloseable {
     /** The position of a stream that starts by delivering the whole subtree. */
-    static final long FROM_NOTHING = -1;
+    static final long FROM_SNAPSHOT = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeStream.class);
 
     private enum Phase {
         /** Disconnected. */
-        AWAY,
+        DISCONNECTED,
         /** Setting the watch or replaying missed changes. Events are redundant and ignored. */
         CATCHING_UP,
         /** Reading the subtree. Events are delivered only for znodes that have already been read. */
@@ -49,16 +49,16 @@ public final class ChangeStream implements AutoCloseable {
     private final String path;
     private final ChangeListener listener;
     private final StreamRequests requests;
-    private final Consumer<WatchEvent> watcher = this::heard;
+    private final Consumer<WatchEvent> watcher = this::onWatchEvent;
 
     private TreeComparison comparison;
-    private Phase phase = Phase.AWAY;
+    private Phase phase = Phase.DISCONNECTED;
     /** A connection counter, used to ignore responses to requests from an earlier connection. */
     private int connection;
     /** Whether the subtree must be read before the stream can continue. */
     private boolean compares;
     /** All changes up to this zxid have been delivered. */
-    private volatile long toldUpTo;
+    private volatile long deliveredUpTo;
     /**
      * The newest transaction from which changes were delivered. Those changes are kept too, because a connection may be
      * lost in the middle of a transaction's events.
@@ -68,14 +68,14 @@ public final class ChangeStream implements AutoCloseable {
     private final List<WatchEvent> newest = new ArrayList<>();
     private ArrayDeque<WatchEvent> toldBefore = new ArrayDeque<>();
 
-    /** @param since the zxid up to which the listener already has all changes, or {@link #FROM_NOTHING} */
+    /** @param since the zxid up to which the listener already has all changes, or {@link #FROM_SNAPSHOT} */
     ChangeStream(String path, long since, ChangeListener listener, StreamRequests requests) {
         this.path = path;
         this.listener = listener;
         this.requests = requests;
-        this.toldUpTo = since;
-        this.compares = since == FROM_NOTHING;
-        this.comparison = new TreeComparison(compares, this::tellDifference);
+        this.deliveredUpTo = since;
+        this.compares = since == FROM_SNAPSHOT;
+        this.comparison = new TreeComparison(compares, this::deliverDifference);
     }
 
     /**
@@ -83,7 +83,7 @@ public final class ChangeStream implements AutoCloseable {
      * is negative while the stream delivers the whole subtree; a program that stops then must start over with {@link Client#changes}. Thread-safe.
      */
     public long zxid() {
-        return toldUpTo;
+        return deliveredUpTo;
     }
 
     /** Closes the stream asynchronously. Changes not delivered by then are dropped. Thread-safe. */
@@ -103,7 +103,7 @@ public final class ChangeStream implements AutoCloseable {
 
     /** Called when the session is connected. */
     void served() {
-        if (phase == Phase.AWAY) {
+        if (phase == Phase.DISCONNECTED) {
             guard(this::begin);
         }
     }
@@ -118,9 +118,9 @@ public final class ChangeStream implements AutoCloseable {
             return;
         }
         if (phase == Phase.LIVE) {
-            toldUpTo = Math.max(toldUpTo, settled);
+            deliveredUpTo = Math.max(deliveredUpTo, settled);
         }
-        phase = Phase.AWAY;
+        phase = Phase.DISCONNECTED;
         connection++;
         if (!comparison.lost()) {
             end(new ClientException(
@@ -131,7 +131,7 @@ public final class ChangeStream implements AutoCloseable {
     /** Ends the stream because it has failed or the session has ended. */
     void end(ClientException why) {
         if (phase != Phase.ENDED) {
-            tell(() -> listener.ended(why));
+            deliver(() -> listener.ended(why));
             phase = Phase.ENDED;
             requests.unwatch(path, watcher);
         }
@@ -142,7 +142,7 @@ public final class ChangeStream implements AutoCloseable {
         connection++;
         toldBefore = new ArrayDeque<>(newest);
         ask(requests.watch(path, watcher), serverZxid -> {
-            if (serverZxid < toldUpTo) {
+            if (serverZxid < deliveredUpTo) {
                 ask(requests.sync(path), this::synced);
             } else {
                 resume();
@@ -151,7 +151,7 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     private void synced(long serverZxid) {
-        if (serverZxid < toldUpTo) {
+        if (serverZxid < deliveredUpTo) {
             startOver();
         } else {
             resume();
@@ -168,19 +168,19 @@ public final class ChangeStream implements AutoCloseable {
 
     /** The position is from another history, so no zxid that the stream or its listener holds can be compared with the server's. */
     private void startOver() {
-        long foreign = toldUpTo;
-        toldUpTo = FROM_NOTHING;
+        long foreign = deliveredUpTo;
+        deliveredUpTo = FROM_SNAPSHOT;
         newestZxid = WatchEvent.NO_ZXID;
         newest.clear();
         toldBefore.clear();
-        comparison = new TreeComparison(false, this::tellDifference);
+        comparison = new TreeComparison(false, this::deliverDifference);
         miss(foreign);
     }
 
     private void catchUp() {
-        ask(requests.changes(path, toldUpTo), this::take, failure -> {
+        ask(requests.changes(path, deliveredUpTo), this::take, failure -> {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
-                miss(toldUpTo);
+                miss(deliveredUpTo);
             } else {
                 refused(failure);
             }
@@ -192,16 +192,16 @@ public final class ChangeStream implements AutoCloseable {
             startOver();
             return;
         }
-        if (part.knownAfter() > toldUpTo) {
-            miss(toldUpTo);
+        if (part.knownAfter() > deliveredUpTo) {
+            miss(deliveredUpTo);
             return;
         }
         for (WatchEvent change : part.changes()) {
             if (!toldBefore.remove(change)) {
-                tell(change);
+                deliver(change);
             }
         }
-        toldUpTo = Math.max(toldUpTo, part.upTo());
+        deliveredUpTo = Math.max(deliveredUpTo, part.upTo());
         if (part.upTo() < part.newest()) {
             catchUp();
         } else {
@@ -210,14 +210,14 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     private void miss(long afterZxid) {
-        tell(() -> listener.missed(afterZxid));
+        deliver(() -> listener.missed(afterZxid));
         compares = true;
         compare();
     }
 
     private void compare() {
         phase = Phase.COMPARING;
-        comparison.begin(path, toldUpTo);
+        comparison.begin(path, deliveredUpTo);
         look();
     }
 
@@ -235,7 +235,7 @@ public final class ChangeStream implements AutoCloseable {
         if (phase == Phase.COMPARING && comparison.isDone()) {
             comparison.completed();
             compares = false;
-            toldUpTo = Math.max(toldUpTo, serverZxid);
+            deliveredUpTo = Math.max(deliveredUpTo, serverZxid);
             live();
         } else {
             look();
@@ -245,27 +245,27 @@ public final class ChangeStream implements AutoCloseable {
     private void live() {
         if (phase != Phase.ENDED) {
             phase = Phase.LIVE;
-            tell(() -> listener.upToDate(toldUpTo));
+            deliver(() -> listener.upToDate(deliveredUpTo));
         }
     }
 
-    private void heard(WatchEvent event) {
+    private void onWatchEvent(WatchEvent event) {
         guard(() -> event(event));
     }
 
     private void event(WatchEvent event) {
-        boolean hears = phase == Phase.LIVE || phase == Phase.COMPARING;
+        boolean accepting = phase == Phase.LIVE || phase == Phase.COMPARING;
         if (event.type() == WatchEvent.Type.PERSISTENT_WATCH_REMOVED) {
             removed();
-        } else if (hears && !comparison.covers(event.path()) && !requests.isConfig(event.path())) {
+        } else if (accepting && !comparison.covers(event.path()) && !requests.isConfig(event.path())) {
             if (event.zxid() == WatchEvent.NO_ZXID) {
                 comparison.look(event.path());
                 look();
             } else {
-                tell(event);
+                deliver(event);
                 if (phase == Phase.LIVE) {
                     // More events of the same transaction may follow.
-                    toldUpTo = Math.max(toldUpTo, event.zxid() - 1);
+                    deliveredUpTo = Math.max(deliveredUpTo, event.zxid() - 1);
                 }
             }
         }
@@ -273,52 +273,52 @@ public final class ChangeStream implements AutoCloseable {
 
     /** Sets the watch again after the application has removed it, possibly unaware that the stream uses it. */
     void removed() {
-        if (phase != Phase.AWAY && phase != Phase.ENDED) {
+        if (phase != Phase.DISCONNECTED && phase != Phase.ENDED) {
             comparison.lost();
             begin();
         }
     }
 
-    private void tell(WatchEvent change) {
+    private void deliver(WatchEvent change) {
         if (change.zxid() != newestZxid) {
             newestZxid = change.zxid();
             newest.clear();
         }
         newest.add(change);
-        comparison.told(change);
-        hear(change);
+        comparison.delivered(change);
+        notifyListener(change);
     }
 
     /** Skips changes of the last transaction that were delivered before the connection was lost. */
-    private void tellDifference(WatchEvent change) {
+    private void deliverDifference(WatchEvent change) {
         if (!toldBefore.remove(change)) {
-            hear(change);
+            notifyListener(change);
         }
     }
 
-    private void hear(WatchEvent change) {
-        tell(() -> listener.changed(change));
+    private void notifyListener(WatchEvent change) {
+        deliver(() -> listener.changed(change));
     }
 
     /** Calls the listener. An exception is logged and does not end the stream. */
-    private void tell(Runnable news) {
+    private void deliver(Runnable callback) {
         if (phase != Phase.ENDED) {
             try {
-                news.run();
+                callback.run();
             } catch (RuntimeException | Error failure) {
                 LOG.error("A change listener for {} threw an exception", path, failure);
             }
         }
     }
 
-    private <T> void ask(CompletableFuture<T> answer, Consumer<T> next) {
-        ask(answer, next, this::refused);
+    private <T> void ask(CompletableFuture<T> response, Consumer<T> next) {
+        ask(response, next, this::refused);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // guard() catches every failure.
-    private <T> void ask(CompletableFuture<T> answer, Consumer<T> next, Consumer<ClientException> refusal) {
+    private <T> void ask(CompletableFuture<T> response, Consumer<T> next, Consumer<ClientException> refusal) {
         int asked = connection;
-        answer.whenComplete((value, failure) -> guard(() -> {
+        response.whenComplete((value, failure) -> guard(() -> {
             if (asked != connection || phase == Phase.ENDED) {
                 return;
             }
@@ -357,9 +357,9 @@ public final class ChangeStream implements AutoCloseable {
     private void guard(Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException | Error mistake) {
-            LOG.error("The change stream for {} failed", path, mistake);
-            end(new ClientException(ErrorCode.SYSTEM_ERROR, path, false, "The change stream failed: " + mistake));
+        } catch (RuntimeException | Error thrown) {
+            LOG.error("The change stream for {} failed", path, thrown);
+            end(new ClientException(ErrorCode.SYSTEM_ERROR, path, false, "The change stream failed: " + thrown));
         }
     }
 }

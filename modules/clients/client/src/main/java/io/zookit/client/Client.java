@@ -40,41 +40,41 @@ public final class Client implements AutoCloseable {
     /** The version that matches every version. */
     public static final int ANY_VERSION = -1;
 
-    private static final int DATA_ROOM = 256;
+    private static final int CREATE_OVERHEAD_BYTES = 256;
     /** The maximum response size. Far above the default znode size limit, to allow for long lists of children. */
-    private static final int ANSWER_BYTES_MAX = 64 * 1024 * 1024;
+    private static final int RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
     /** The maximum total size of pending requests. */
     private static final long WAITING_BYTES_MAX = 64L * 1024 * 1024;
 
-    private static final int CLOSE_PATIENCE_MILLIS = 5_000;
+    private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
     private final ServerList servers;
     private final ClientEnvironment environment;
     private final ClientSession session;
     private final SessionExecutor driver;
-    private final OutstandingBytesLimit room = new OutstandingBytesLimit(WAITING_BYTES_MAX);
+    private final OutstandingBytesLimit bytesLimit = new OutstandingBytesLimit(WAITING_BYTES_MAX);
     private final StreamCalls streamCalls;
-    private final Streams streams;
+    private final ChangeStreams streams;
     private final StateListeners stateListeners;
 
     private Client(ClientOptions options, AddressSelector.Lookup lookup) throws IOException {
-        Random chance = new Random();
-        servers = ServerList.parse(options.servers(), chance);
+        Random random = new Random();
+        servers = ServerList.parse(options.servers(), random);
         ClientSecurity security = ClientSecurity.of(options.properties());
         CallbackThread callbacks = new CallbackThread("zookit-client");
         environment = new SystemEnvironment();
         stateListeners = new StateListeners();
-        streamCalls = new StreamCalls(servers, new DriverCarrier());
-        streams = new Streams(streamCalls);
+        streamCalls = new StreamCalls(servers, new DriverThreads());
+        streams = new ChangeStreams(streamCalls);
         stateListeners.add(streams::state);
         stateListeners.add(options.stateListener());
         session = new ClientSession(options.withStateListener(stateListeners), servers, callbacks);
         session.onLoss(streams::lost);
         session.allowKeeper();
-        AddressSelector addresses = new AddressSelector(servers.servers(), lookup, chance);
+        AddressSelector addresses = new AddressSelector(servers.servers(), lookup, random);
         int timeout = (int) options.sessionTimeout().toMillis();
         driver = new ThreadedExecutor(
-                new SocketDriver(session, addresses, security, callbacks, chance, timeout, ANSWER_BYTES_MAX),
+                new SocketDriver(session, addresses, security, callbacks, random, timeout, RESPONSE_BYTES_MAX),
                 callbacks);
     }
 
@@ -90,8 +90,8 @@ public final class Client implements AutoCloseable {
         this.stateListeners = stateListeners;
         this.environment = environment;
         this.driver = driver;
-        streamCalls = new StreamCalls(servers, new DriverCarrier());
-        streams = new Streams(streamCalls);
+        streamCalls = new StreamCalls(servers, new DriverThreads());
+        streams = new ChangeStreams(streamCalls);
         stateListeners.add(streams::state);
         session.onLoss(streams::lost);
     }
@@ -129,9 +129,9 @@ public final class Client implements AutoCloseable {
      *
      * @throws ClientException if the request failed
      */
-    public static <T> T await(CompletableFuture<T> answer) {
+    public static <T> T await(CompletableFuture<T> response) {
         try {
-            return answer.get();
+            return response.get();
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof ClientException known) {
                 throw known.again();
@@ -139,7 +139,7 @@ public final class Client implements AutoCloseable {
             throw new IllegalStateException("a request failed with an unexpected exception", failure.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            boolean read = answer instanceof ResponseFuture<?> own && own.isRead();
+            boolean read = response instanceof ResponseFuture<?> own && own.isRead();
             throw new ClientException(
                     ErrorCode.CONNECTION_LOSS, "", !read, "Interrupted while waiting for a response.");
         }
@@ -203,7 +203,7 @@ public final class Client implements AutoCloseable {
         return create(
                 Requests.creation(mode),
                 new Change.Create(path, data, mode, acl, ttlMillis),
-                answer -> servers.toClient(answer.readRequiredString()));
+                response -> servers.toClient(response.readRequiredString()));
     }
 
     /** Creates a znode and returns its path and stat. Apache ZooKeeper 3.4 does not support this request. */
@@ -213,7 +213,7 @@ public final class Client implements AutoCloseable {
         return create(
                 usual == OpCode.CREATE ? OpCode.CREATE2 : usual,
                 new Change.Create(path, data, mode, acl, ttlMillis),
-                answer -> new Change.Result(servers.toClient(answer.readRequiredString()), answer.readStat()));
+                response -> new Change.Result(servers.toClient(response.readRequiredString()), response.readStat()));
     }
 
     /** Like {@link #createWithParents(String, byte[], CreateMode, List, long)} with an ACL that allows everything to everyone. */
@@ -241,21 +241,21 @@ public final class Client implements AutoCloseable {
 
     private CompletableFuture<String> createAncestor(String serverPath, List<Acl> acl) {
         String path = servers.toClient(serverPath);
-        JuteWriter body = new JuteWriter(DATA_ROOM);
+        JuteWriter body = new JuteWriter(CREATE_OVERHEAD_BYTES);
         Requests.create(body, serverPath, new Change.Create(path, new byte[0], CreateMode.PERSISTENT, acl, 0));
-        return send(OpCode.CREATE, path, body.toByteArray(), answer -> path);
+        return send(OpCode.CREATE, path, body.toByteArray(), response -> path);
     }
 
-    private <T> CompletableFuture<T> create(OpCode operation, Change.Create created, Call.Reading<T> reading) {
+    private <T> CompletableFuture<T> create(OpCode operation, Change.Create created, Call.Decoder<T> decoder) {
         byte[] data = created.data();
-        JuteWriter body = new JuteWriter(DATA_ROOM + (data == null ? 0 : data.length));
+        JuteWriter body = new JuteWriter(CREATE_OVERHEAD_BYTES + (data == null ? 0 : data.length));
         Requests.create(body, toServer(created), created);
-        return send(operation, created.path(), body.toByteArray(), reading);
+        return send(operation, created.path(), body.toByteArray(), decoder);
     }
 
     /** Deletes a znode that has no children, and returns its path. */
     public CompletableFuture<String> delete(String path, int version) {
-        return send(OpCode.DELETE, path, Requests.pathAndNumber(toServer(path), version), answer -> path);
+        return send(OpCode.DELETE, path, Requests.pathAndNumber(toServer(path), version), response -> path);
     }
 
     /**
@@ -301,7 +301,7 @@ public final class Client implements AutoCloseable {
                 throw new ClientException(
                         ErrorCode.UNIMPLEMENTED, path, false, "The server cannot delete a subtree atomically: " + path);
             }
-            Call<String> call = call(OpCode.DELETE, path, body, answer -> path);
+            Call<String> call = call(OpCode.DELETE, path, body, response -> path);
             call.number = KeeperProtocol.REMOVE_RECURSIVE;
             call.requiredFeatures = KeeperFeatures.REMOVE_RECURSIVE;
             // After a reconnect the request is not sent until the flags of the new connection have been read.
@@ -372,10 +372,10 @@ public final class Client implements AutoCloseable {
         return tryList(path, false, KeeperProtocol::childStats);
     }
 
-    private <T> CompletableFuture<Optional<T>> tryList(String path, boolean withData, Call.Reading<T> reading) {
+    private <T> CompletableFuture<Optional<T>> tryList(String path, boolean withData, Call.Decoder<T> decoder) {
         byte[] body = KeeperProtocol.listRequest(toServer(path), withData);
         Supplier<CompletableFuture<Optional<T>>> list = () -> {
-            Call<T> call = call(OpCode.GET_CHILDREN2, path, body, reading);
+            Call<T> call = call(OpCode.GET_CHILDREN2, path, body, decoder);
             call.number = KeeperProtocol.LIST_WITH_STAT_AND_DATA;
             call.requiredFeatures = KeeperFeatures.LIST_WITH_STAT_AND_DATA;
             // An error that is not specific to this operation recurs in the standard requests, which then report it.
@@ -405,15 +405,17 @@ public final class Client implements AutoCloseable {
 
     /** Completes when the connected server has applied everything that was committed before this call. */
     public CompletableFuture<String> sync(String path) {
-        return send(OpCode.SYNC, path, Requests.path(toServer(path)), answer -> path);
+        return send(OpCode.SYNC, path, Requests.path(toServer(path)), response -> path);
     }
 
     /** Returns the paths of this session's ephemeral znodes that start with a prefix. */
     public CompletableFuture<List<String>> ephemerals(String prefix) {
         return send(
-                OpCode.GET_EPHEMERALS, prefix, Requests.path(toServer(prefix)), answer -> answer.readStrings().stream()
-                        .map(servers::toClient)
-                        .toList());
+                OpCode.GET_EPHEMERALS,
+                prefix,
+                Requests.path(toServer(prefix)),
+                response ->
+                        response.readStrings().stream().map(servers::toClient).toList());
     }
 
     /** Returns the number of descendants of a znode. */
@@ -430,8 +432,8 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<String> watch(String path, WatchMode mode, Consumer<WatchEvent> watcher) {
         String name = toServer(path);
         Watches.Kind kind = mode == WatchMode.PERSISTENT ? Watches.Kind.PERSISTENT : Watches.Kind.PERSISTENT_RECURSIVE;
-        Call<String> call = call(OpCode.ADD_WATCH, path, Requests.pathAndNumber(name, mode.code()), answer -> path);
-        call.watching = new Call.Watching(kind, name, watcher);
+        Call<String> call = call(OpCode.ADD_WATCH, path, Requests.pathAndNumber(name, mode.code()), response -> path);
+        call.watching = new Call.WatchRegistration(kind, name, watcher);
         return send(call);
     }
 
@@ -441,7 +443,7 @@ public final class Client implements AutoCloseable {
      */
     public ChangeStream changes(String path, ChangeListener listener) {
         toServer(path);
-        return streams.open(path, ChangeStream.FROM_NOTHING, listener);
+        return streams.open(path, ChangeStream.FROM_SNAPSHOT, listener);
     }
 
     /**
@@ -461,7 +463,7 @@ public final class Client implements AutoCloseable {
      * Checks that the server has a watch of this client on a path. Fails with {@link ErrorCode#NO_WATCHER} otherwise.
      */
     public CompletableFuture<String> checkWatches(String path, WatchType type) {
-        return send(OpCode.CHECK_WATCHES, path, Requests.pathAndNumber(toServer(path), type.code()), answer -> path);
+        return send(OpCode.CHECK_WATCHES, path, Requests.pathAndNumber(toServer(path), type.code()), response -> path);
     }
 
     /**
@@ -473,8 +475,8 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<String> removeWatches(String path, WatchType type, boolean evenAlone) {
         String name = toServer(path);
         Call<String> call =
-                call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), answer -> path);
-        call.unwatching = new Call.Unwatching(type, name, evenAlone);
+                call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), response -> path);
+        call.watchRemoval = new Call.WatchRemoval(type, name, evenAlone);
         return send(call);
     }
 
@@ -501,7 +503,7 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<List<Change.Result>> multi(List<Change> changes) {
         List<Change> all = List.copyOf(changes);
         byte[] body = MultiRequests.changes(all, this::toServer);
-        return send(OpCode.MULTI, "", body, answer -> MultiRequests.results(answer, all, servers::toClient));
+        return send(OpCode.MULTI, "", body, response -> MultiRequests.results(response, all, servers::toClient));
     }
 
     /** Runs a task on the callback thread, after all callbacks queued so far. */
@@ -535,7 +537,7 @@ public final class Client implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> control(int action, long argument) {
-        Call<Boolean> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), answer -> true);
+        Call<Boolean> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), response -> true);
         call.number = ControlRequest.NUMBER;
         return send(call);
     }
@@ -548,7 +550,7 @@ public final class Client implements AutoCloseable {
      */
     public CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
         byte[] own = secret.clone();
-        Call<Boolean> call = call(OpCode.AUTH, "", new byte[0], answer -> true);
+        Call<Boolean> call = call(OpCode.AUTH, "", new byte[0], response -> true);
         return admit(call, () -> session.authenticate(scheme, own, call, now()));
     }
 
@@ -556,10 +558,10 @@ public final class Client implements AutoCloseable {
     @Override
     public void close() {
         session.releaseLease();
-        Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], answer -> true);
-        driver.execute(() -> session.close(call, CLOSE_PATIENCE_MILLIS, now()));
+        Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], response -> true);
+        driver.execute(() -> session.close(call, CLOSE_TIMEOUT_MILLIS, now()));
         // Without a response, the servers end the session after its timeout.
-        driver.awaitTermination(TimeUnit.SECONDS.toMillis(1) + CLOSE_PATIENCE_MILLIS);
+        driver.awaitTermination(TimeUnit.SECONDS.toMillis(1) + CLOSE_TIMEOUT_MILLIS);
     }
 
     /** Returns the clock, randomness, timers and blocking for code that is built on this client. */
@@ -574,22 +576,22 @@ public final class Client implements AutoCloseable {
     private <T> CompletableFuture<T> read(
             OpCode operation,
             String path,
-            Call.Reading<T> reading,
+            Call.Decoder<T> decoder,
             Watches.Kind kind,
             @Nullable Consumer<WatchEvent> watcher) {
         String name = toServer(path);
-        Call<T> call = call(operation, path, Requests.pathAndFlag(name, watcher != null), reading);
-        call.watching = watcher == null ? null : new Call.Watching(kind, name, watcher);
+        Call<T> call = call(operation, path, Requests.pathAndFlag(name, watcher != null), decoder);
+        call.watching = watcher == null ? null : new Call.WatchRegistration(kind, name, watcher);
         return send(call);
     }
 
-    private <T> CompletableFuture<T> send(OpCode operation, String path, byte[] body, Call.Reading<T> reading) {
-        return send(call(operation, path, body, reading));
+    private <T> CompletableFuture<T> send(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
+        return send(call(operation, path, body, decoder));
     }
 
-    private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Reading<T> reading) {
-        ResponseFuture<T> answer = new ResponseFuture<>(driver::isCallbackThread, Call.isRead(operation));
-        Call<T> call = new Call<>(operation, path, body, reading, answer, room);
+    private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
+        ResponseFuture<T> response = new ResponseFuture<>(driver::isCallbackThread, Call.isRead(operation));
+        Call<T> call = new Call<>(operation, path, body, decoder, response, bytesLimit);
         call.chroot = servers.chroot();
         return call;
     }
@@ -599,7 +601,7 @@ public final class Client implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> admit(Call<T> call, Runnable submission) {
-        if (room.take(call.body.length)) {
+        if (bytesLimit.take(call.body.length)) {
             driver.execute(submission);
         } else {
             call.result.completeExceptionally(new ClientException(
@@ -613,7 +615,7 @@ public final class Client implements AutoCloseable {
     }
 
     /** Passes the requests of change streams to the I/O thread. */
-    private final class DriverCarrier implements StreamCalls.Carrier {
+    private final class DriverThreads implements StreamCalls.SessionThreads {
         @Override
         public void execute(StreamCalls.Step step) {
             driver.execute(() -> step.run(session, now()));

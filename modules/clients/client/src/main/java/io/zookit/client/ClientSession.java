@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * received frames, and writes the session's output to the server. All times are milliseconds of one monotonic clock.
  *
  * <p>This class handles the lifecycle of a connection: handshake, SASL authentication, timeouts and disconnection.
- * {@link Exchange} handles the application's requests.
+ * {@link RequestDispatcher} handles the application's requests.
  */
 final class ClientSession {
     /** The session's outlet for callbacks and warnings. */
@@ -33,11 +33,11 @@ final class ClientSession {
     private enum Link {
         DOWN,
         /** Waiting for the connect response. */
-        GREETING,
+        HANDSHAKING,
         /** Waiting for the response that shows whether the server is ClickHouse Keeper. */
         IDENTIFYING,
         /** SASL authentication is in progress. */
-        PROVING,
+        AUTHENTICATING,
         UP
     }
 
@@ -51,37 +51,38 @@ final class ClientSession {
     private final Callbacks callbacks;
     private final Consumer<String> troubleListener;
 
-    private final SessionStateHolder life;
+    private final SessionStateHolder stateHolder;
     private final SessionTimers timers;
     private final OutputBuffer frames = new OutputBuffer();
     private final Heartbeats heartbeats;
-    private final Watchers watchers;
-    private final Exchange exchange;
+    private final WatcherDispatcher watchers;
+    private final RequestDispatcher exchange;
     private final Credentials credentials = new Credentials();
-    private final SessionCredentials ticket;
-    private final ConnectFailures troubles = new ConnectFailures();
+    private final SessionCredentials sessionCredentials;
+    private final ConnectFailures connectFailures = new ConnectFailures();
     private final HistoryPosition position = new HistoryPosition();
 
     private final KeeperProtocol keeper = new KeeperProtocol();
     private Link link = Link.DOWN;
     private long connectSentAt;
-    private long closeEnds = NEVER;
-    private @Nullable SaslHandshake proof;
+    private long closeDeadline = NEVER;
+    private @Nullable SaslHandshake sasl;
     private LongConsumer lossListener = settled -> {};
 
     ClientSession(ClientOptions options, ServerList servers, Callbacks callbacks) {
         this.wantedTimeout = timeoutMillis(options.sessionTimeout());
         this.readOnlyAccepted = options.readOnly();
         this.servers = servers;
-        this.ticket =
+        this.sessionCredentials =
                 new SessionCredentials(Boolean.parseBoolean(options.properties().get(ClientOptions.ADMINISTRATIVE)));
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
-        this.life = new SessionStateHolder(callbacks, options.stateListener());
+        this.stateHolder = new SessionStateHolder(callbacks, options.stateListener());
         this.timers = new SessionTimers(wantedTimeout);
         this.heartbeats = new Heartbeats(frames, timers);
-        this.watchers = new Watchers(servers, callbacks);
-        this.exchange = new Exchange(watchers, ticket, frames, heartbeats, timers, life, callbacks, wantedTimeout);
+        this.watchers = new WatcherDispatcher(servers, callbacks);
+        this.exchange = new RequestDispatcher(
+                watchers, sessionCredentials, frames, heartbeats, timers, stateHolder, callbacks, wantedTimeout);
     }
 
     /** Validates the timeout. With zero, every request would time out before the client has connected. */
@@ -103,7 +104,7 @@ final class ClientSession {
 
     /** Enables the fallback to a handshake that ClickHouse Keeper accepts. Call before the first connection. */
     void allowKeeper() {
-        if (!ticket.isAdministrative()) {
+        if (!sessionCredentials.isAdministrative()) {
             keeper.allow();
         }
     }
@@ -120,13 +121,13 @@ final class ClientSession {
 
     /** Thread-safe. */
     SessionState state() {
-        return life.state();
+        return stateHolder.state();
     }
 
     /** Whether the session is connected to a quorum and its lease is valid. Thread-safe. */
     boolean isCertain(long now) {
         // The lease is read first, so one that a read-only server renewed is never paired with an earlier CONNECTED.
-        return timers.isLeaseValid(now) && life.state() == SessionState.CONNECTED;
+        return timers.isLeaseValid(now) && stateHolder.state() == SessionState.CONNECTED;
     }
 
     /** Makes {@link #isCertain} false permanently. Thread-safe. */
@@ -136,49 +137,49 @@ final class ClientSession {
 
     /** Returns 0 before the session is established. Thread-safe. */
     long sessionId() {
-        return ticket.id();
+        return sessionCredentials.id();
     }
 
     /** Accepts a request, or fails it if the session has ended. */
     void submit(Call<?> call, long now) {
-        if (life.isOver()) {
-            life.fail(call, false);
+        if (stateHolder.isOver()) {
+            stateHolder.fail(call, false);
         } else {
             exchange.submit(call, now);
         }
     }
 
     /** Removes one watcher, and the server's watch if no other watcher needs it. */
-    void unwatch(Call.Undoing undoing, long now) {
-        if (!life.isOver()) {
-            exchange.unwatch(undoing, now);
+    void unwatch(Call.WatcherRemoval watcherRemoval, long now) {
+        if (!stateHolder.isOver()) {
+            exchange.unwatch(watcherRemoval, now);
         }
     }
 
     /** Adds credentials for this connection and all later ones. */
     void authenticate(String scheme, byte[] secret, Call<Boolean> call, long now) {
-        if (life.isOver()) {
-            life.fail(call, false);
+        if (stateHolder.isOver()) {
+            stateHolder.fail(call, false);
             return;
         }
-        call.patienceEnds = now + wantedTimeout;
+        call.connectionDeadline = now + wantedTimeout;
         credentials.add(scheme, secret, call);
         if (link == Link.UP) {
-            frames.write(Xid.AUTH, OpCode.AUTH, credentials.tellLast());
+            frames.write(Xid.AUTH, OpCode.AUTH, credentials.sendLast());
         }
     }
 
     /**
      * Closes the session, which deletes its ephemeral znodes.
      *
-     * @param patience how long to try to deliver the close request to a server
+     * @param timeoutMillis how long to try to deliver the close request to a server
      */
-    void close(Call<Boolean> call, long patience, long now) {
+    void close(Call<Boolean> call, long timeoutMillis, long now) {
         releaseLease();
-        if (!life.isOver() && ticket.id() == 0) {
+        if (!stateHolder.isOver() && sessionCredentials.id() == 0) {
             end(SessionState.CLOSED);
         } else {
-            closeEnds = now + patience;
+            closeDeadline = now + timeoutMillis;
             submit(call, now);
         }
     }
@@ -189,13 +190,13 @@ final class ClientSession {
      * @param login the authentication exchange that precedes all other requests, or {@code null} for none
      */
     void connected(long now, @Nullable Login login) {
-        link = Link.GREETING;
-        proof = login == null ? null : new SaslHandshake(login);
+        link = Link.HANDSHAKING;
+        sasl = login == null ? null : new SaslHandshake(login);
         timers.connected(now);
         heartbeats.restart();
         frames.out().clear();
-        ticket.plain(keeper.beginHandshake());
-        ticket.write(frames.out(), position.seen(), wantedTimeout, readOnlyAccepted);
+        sessionCredentials.plain(keeper.beginHandshake());
+        sessionCredentials.write(frames.out(), position.seen(), wantedTimeout, readOnlyAccepted);
         connectSentAt = now;
     }
 
@@ -206,13 +207,13 @@ final class ClientSession {
 
     /** Records a failed connection attempt. */
     void unreachable(String why) {
-        troubles.add(why);
+        connectFailures.add(why);
     }
 
     /** Reports, once per outage, that all servers have been tried without success. */
     void unserved() {
-        if (troubles.areNews() && !life.isOver()) {
-            String why = troubles.text(servers);
+        if (connectFailures.markReported() && !stateHolder.isOver()) {
+            String why = connectFailures.text(servers);
             callbacks.later(() -> troubleListener.accept(why));
         }
     }
@@ -220,15 +221,15 @@ final class ClientSession {
     /** Handles a connection loss. */
     void disconnected(String why, long now) {
         link = Link.DOWN;
-        troubles.add(why);
+        connectFailures.add(why);
         frames.out().clear();
         long settled = position.settled();
         callbacks.later(() -> lossListener.accept(settled));
         if (exchange.lost(why, now)) {
             end(SessionState.CLOSED);
         }
-        if (!life.isOver()) {
-            life.become(SessionState.CONNECTING);
+        if (!stateHolder.isOver()) {
+            stateHolder.transitionTo(SessionState.CONNECTING);
         }
     }
 
@@ -239,8 +240,8 @@ final class ClientSession {
      */
     void received(JuteReader frame, long now) {
         timers.received(now);
-        if (link == Link.GREETING) {
-            greeted(frame, now);
+        if (link == Link.HANDSHAKING) {
+            handleConnectResponse(frame, now);
             return;
         }
         if (link == Link.IDENTIFYING) {
@@ -248,8 +249,8 @@ final class ClientSession {
             authenticateOrServe(now);
             return;
         }
-        if (link == Link.PROVING && proof != null) {
-            prove(proof, proof.next(frame), now);
+        if (link == Link.AUTHENTICATING && sasl != null) {
+            continueSasl(sasl, sasl.next(frame), now);
             return;
         }
         int xid = frame.readInt();
@@ -267,7 +268,7 @@ final class ClientSession {
                 }
             }
             case Xid.NOTIFICATION -> watchers.event(zxid, frame);
-            case Xid.AUTH -> judged(error);
+            case Xid.AUTH -> handleAuthResponse(error);
             default -> {
                 if (exchange.answered(xid, zxid, codeOf(error), frame, now)) {
                     end(SessionState.CLOSED);
@@ -277,7 +278,7 @@ final class ClientSession {
     }
 
     /** Restarts the read timeout while reading is suspended because the callback thread is behind. */
-    void deaf(long now) {
+    void readingSuspended(long now) {
         timers.received(now);
     }
 
@@ -288,17 +289,17 @@ final class ClientSession {
      */
     @Nullable
     String tick(long now) {
-        if (now > closeEnds) {
+        if (now > closeDeadline) {
             end(SessionState.CLOSED);
             return "the session is closed";
         }
         if (link == Link.DOWN) {
-            List<Call<?>> impatient = exchange.takeImpatient(now);
-            impatient.addAll(credentials.takeImpatient(now));
-            for (Call<?> call : impatient) {
-                callbacks.later(call.failed(ErrorCode.CONNECTION_LOSS, false, troubles.text(servers)));
+            List<Call<?>> timedOut = exchange.takeTimedOut(now);
+            timedOut.addAll(credentials.takeTimedOut(now));
+            for (Call<?> call : timedOut) {
+                callbacks.later(call.failed(ErrorCode.CONNECTION_LOSS, false, connectFailures.text(servers)));
             }
-            if (ticket.isKnownToAll() && now >= timers.expiryDeadline()) {
+            if (sessionCredentials.isKnownToAll() && now >= timers.expiryDeadline()) {
                 end(SessionState.EXPIRED);
             }
             return null;
@@ -314,20 +315,20 @@ final class ClientSession {
 
     /** Returns the time at which to call {@link #tick} next. */
     long nextTick() {
-        long next = closeEnds == NEVER ? NEVER : closeEnds + 1;
+        long next = closeDeadline == NEVER ? NEVER : closeDeadline + 1;
         if (link == Link.DOWN) {
-            next = Math.min(next, Math.min(exchange.nextImpatient(), credentials.nextImpatient()));
-            return ticket.isKnownToAll() ? Math.min(next, timers.expiryDeadline()) : next;
+            next = Math.min(next, Math.min(exchange.nextTimeout(), credentials.nextTimeout()));
+            return sessionCredentials.isKnownToAll() ? Math.min(next, timers.expiryDeadline()) : next;
         }
         next = Math.min(next, timers.readDeadline());
         return link == Link.UP ? Math.min(next, timers.nextPing()) : next;
     }
 
-    private void greeted(JuteReader frame, long now) {
-        int granted = ticket.read(frame);
+    private void handleConnectResponse(JuteReader frame, long now) {
+        int granted = sessionCredentials.read(frame);
         if (granted == 0) {
             // The response to the close request may have been lost with the previous connection.
-            end(closeEnds == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
+            end(closeDeadline == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
             return;
         }
         timers.granted(granted);
@@ -344,39 +345,40 @@ final class ClientSession {
     }
 
     private void authenticateOrServe(long now) {
-        if (proof == null) {
+        if (sasl == null) {
             serve(now);
         } else {
-            link = Link.PROVING;
-            prove(proof, proof.first(), now);
+            link = Link.AUTHENTICATING;
+            continueSasl(sasl, sasl.first(), now);
         }
     }
 
-    private void prove(SaslHandshake by, byte @Nullable [] body, long now) {
+    private void continueSasl(SaslHandshake by, byte @Nullable [] body, long now) {
         if (!by.refusal().isEmpty()) {
             refuse(by.refusal());
         } else if (body == null) {
             serve(now);
         } else {
-            exchange.prove(body);
+            exchange.continueSasl(body);
         }
     }
 
     private void refuse(String why) {
-        life.refused(why);
+        stateHolder.refused(why);
         end(SessionState.AUTH_FAILED);
     }
 
     /** Starts normal operation: sends the credentials, then the watches, then the queued requests. */
     private void serve(long now) {
         link = Link.UP;
-        troubles.end();
-        credentials.tellAll().forEach(body -> frames.write(Xid.AUTH, OpCode.AUTH, body));
+        connectFailures.end();
+        credentials.sendAll().forEach(body -> frames.write(Xid.AUTH, OpCode.AUTH, body));
         position.begin(exchange.begin(position.settled(), now));
-        life.become(ticket.isReadOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
+        stateHolder.transitionTo(
+                sessionCredentials.isReadOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
     }
 
-    private void judged(int error) {
+    private void handleAuthResponse(int error) {
         if (error != 0) {
             refuse("the server rejected the credentials");
             return;
@@ -393,10 +395,10 @@ final class ClientSession {
     }
 
     private void end(SessionState last) {
-        if (!life.isOver()) {
-            life.become(last);
+        if (!stateHolder.isOver()) {
+            stateHolder.transitionTo(last);
             exchange.end();
-            credentials.takeOpen().forEach(call -> life.fail(call, false));
+            credentials.takeOpen().forEach(call -> stateHolder.fail(call, false));
         }
     }
 

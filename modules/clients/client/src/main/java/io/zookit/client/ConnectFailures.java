@@ -11,7 +11,7 @@ final class ConnectFailures {
     private static final int REASONS_MAX = 4;
 
     private final Deque<String> newest = new ArrayDeque<>();
-    private boolean told;
+    private boolean reported;
 
     /**
      * Records a failed attempt or a lost connection.
@@ -29,13 +29,13 @@ final class ConnectFailures {
     /** Clears the failures after a successful connection. */
     void end() {
         newest.clear();
-        told = false;
+        reported = false;
     }
 
     /** Returns true only for the first call since the last successful connection. */
-    boolean areNews() {
-        boolean first = !told;
-        told = true;
+    boolean markReported() {
+        boolean first = !reported;
+        reported = true;
         return first;
     }
 

@@ -23,7 +23,7 @@ final class Credentials {
 
     private final List<Entry> all = new ArrayList<>();
     /** The entries sent on this connection that have no response yet, in order. */
-    private final Deque<Entry> unjudged = new ArrayDeque<>();
+    private final Deque<Entry> unacknowledged = new ArrayDeque<>();
 
     /**
      * Adds credentials.
@@ -39,16 +39,16 @@ final class Credentials {
     }
 
     /** Returns the request bodies of all entries, to send on a new connection. */
-    List<byte[]> tellAll() {
-        unjudged.clear();
-        unjudged.addAll(all);
+    List<byte[]> sendAll() {
+        unacknowledged.clear();
+        unacknowledged.addAll(all);
         return all.stream().map(entry -> entry.body).toList();
     }
 
     /** Returns the request body of the newest entry, to send on the current connection. */
-    byte[] tellLast() {
+    byte[] sendLast() {
         Entry last = all.get(all.size() - 1);
-        unjudged.add(last);
+        unacknowledged.add(last);
         return last.body;
     }
 
@@ -58,7 +58,7 @@ final class Credentials {
      */
     @Nullable
     Runnable accepted() {
-        Entry judged = unjudged.poll();
+        Entry judged = unacknowledged.poll();
         if (judged == null || judged.answered) {
             return null;
         }
@@ -67,23 +67,23 @@ final class Credentials {
     }
 
     /** Removes the entries that have timed out waiting for a connection, and returns their calls. */
-    List<Call<?>> takeImpatient(long now) {
-        List<Call<?>> impatient = new ArrayList<>();
+    List<Call<?>> takeTimedOut(long now) {
+        List<Call<?>> timedOut = new ArrayList<>();
         all.removeIf(entry -> {
-            boolean over = !entry.answered && now > entry.call.patienceEnds;
+            boolean over = !entry.answered && now > entry.call.connectionDeadline;
             if (over) {
-                impatient.add(entry.call);
+                timedOut.add(entry.call);
             }
             return over;
         });
-        return impatient;
+        return timedOut;
     }
 
     /** Returns the time of the next timeout, or {@link Long#MAX_VALUE} if all entries were accepted. */
-    long nextImpatient() {
+    long nextTimeout() {
         return all.stream()
                 .filter(entry -> !entry.answered)
-                .mapToLong(entry -> entry.call.patienceEnds + 1)
+                .mapToLong(entry -> entry.call.connectionDeadline + 1)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

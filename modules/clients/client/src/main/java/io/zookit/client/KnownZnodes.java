@@ -19,20 +19,20 @@ final class KnownZnodes {
      * @param czxid the zxid of its creation, or {@link WatchEvent#NO_ZXID} if that was not reported
      * @param mzxid the zxid that last set its data
      */
-    record Facts(long czxid, long mzxid) {}
+    record Zxids(long czxid, long mzxid) {}
 
-    private final Map<String, Facts> byPath = new HashMap<>();
+    private final Map<String, Zxids> byPath = new HashMap<>();
     /** Child names by parent path. Includes unknown znodes that are ancestors of known ones. */
     private final Map<String, Set<String>> children = new HashMap<>();
 
     @Nullable
-    Facts find(String path) {
+    Zxids find(String path) {
         return byPath.get(path);
     }
 
     /** Adds or updates a znode. */
     void put(String path, long czxid, long mzxid) {
-        if (byPath.put(path, new Facts(czxid, mzxid)) == null) {
+        if (byPath.put(path, new Zxids(czxid, mzxid)) == null) {
             boolean isNew = true;
             for (String at = path; isNew && !at.equals(ZnodePath.ROOT); at = ZnodePath.parent(at)) {
                 isNew = children.computeIfAbsent(ZnodePath.parent(at), parent -> new HashSet<>())

@@ -55,23 +55,23 @@ final class MultiRequests {
         return body.toByteArray();
     }
 
-    static List<DataTogether.Part> dataParts(JuteReader answer) {
+    static List<DataTogether.Part> dataParts(JuteReader response) {
         List<DataTogether.Part> parts = new ArrayList<>();
         while (true) {
-            int type = answer.readInt();
-            boolean done = answer.readBoolean();
-            int error = answer.readInt();
+            int type = response.readInt();
+            boolean done = response.readBoolean();
+            int error = response.readInt();
             if (done) {
                 return parts;
             } else if (type == OpCode.ERROR.code()) {
-                parts.add(new DataTogether.Part(ClientSession.codeOf(answer.readInt()), null));
+                parts.add(new DataTogether.Part(ClientSession.codeOf(response.readInt()), null));
             } else if (type != OpCode.GET_DATA.code()) {
                 throw new WireFormatException("a multiRead was answered with a result of type " + type);
             } else if (error != ErrorCode.OK.code()) {
                 // ClickHouse Keeper's form of a failed part has no body.
                 parts.add(new DataTogether.Part(ClientSession.codeOf(error), null));
             } else {
-                parts.add(new DataTogether.Part(ErrorCode.OK, Requests.data(answer)));
+                parts.add(new DataTogether.Part(ErrorCode.OK, Requests.data(response)));
             }
         }
     }
@@ -81,9 +81,9 @@ final class MultiRequests {
      *
      * @throws ClientException if one change was rejected, which aborts all of them
      */
-    static List<Change.Result> results(JuteReader answer, List<Change> changes, UnaryOperator<String> toClient) {
+    static List<Change.Result> results(JuteReader response, List<Change> changes, UnaryOperator<String> toClient) {
         List<Change.Result> results = new ArrayList<>();
-        for (OpCode type = next(answer); type != null; type = next(answer)) {
+        for (OpCode type = next(response); type != null; type = next(response)) {
             if (results.size() == changes.size()) {
                 throw new WireFormatException(
                         "the response to a multi of " + changes.size() + " operations has too many results");
@@ -92,13 +92,13 @@ final class MultiRequests {
             results.add(
                     switch (type) {
                         case ERROR -> {
-                            checkRefusal(ClientSession.codeOf(answer.readInt()), path);
+                            checkRefusal(ClientSession.codeOf(response.readInt()), path);
                             yield new Change.Result(path, null);
                         }
-                        case CREATE -> new Change.Result(toClient.apply(answer.readRequiredString()), null);
+                        case CREATE -> new Change.Result(toClient.apply(response.readRequiredString()), null);
                         case CREATE2, CREATE_CONTAINER, CREATE_TTL ->
-                            new Change.Result(toClient.apply(answer.readRequiredString()), answer.readStat());
-                        case SET_DATA -> new Change.Result(path, answer.readStat());
+                            new Change.Result(toClient.apply(response.readRequiredString()), response.readStat());
+                        case SET_DATA -> new Change.Result(path, response.readStat());
                         case DELETE, CHECK -> new Change.Result(path, null);
                         default ->
                             throw new WireFormatException(
@@ -130,10 +130,10 @@ final class MultiRequests {
     }
 
     /** Reads the next header and returns its operation, or {@code null} at the end. */
-    private static @Nullable OpCode next(JuteReader answer) {
-        int type = answer.readInt();
-        boolean done = answer.readBoolean();
-        answer.readInt();
+    private static @Nullable OpCode next(JuteReader response) {
+        int type = response.readInt();
+        boolean done = response.readBoolean();
+        response.readInt();
         if (done) {
             return null;
         }

@@ -31,7 +31,7 @@ final class OutstandingBytesLimit {
         return false;
     }
 
-    void give(int bodyBytes) {
+    void release(int bodyBytes) {
         taken.addAndGet(-(bodyBytes + OTHER_BYTES));
     }
 }

@@ -18,7 +18,7 @@ final class PendingCalls {
     private static final int LOSSES_MAX = 3;
 
     private final Deque<Call<?>> unsent = new ArrayDeque<>();
-    private final Deque<Call<?>> unanswered = new ArrayDeque<>();
+    private final Deque<Call<?>> outstanding = new ArrayDeque<>();
     private int lastXid;
 
     /** Queues a request until it can be sent. */
@@ -29,7 +29,7 @@ final class PendingCalls {
     /** Assigns an xid to a request and records it as outstanding. */
     void send(Call<?> call) {
         call.xid = nextXid();
-        unanswered.addLast(call);
+        outstanding.addLast(call);
     }
 
     /** Allocates an xid. Also used for internal requests that have no caller. */
@@ -44,10 +44,10 @@ final class PendingCalls {
      * @throws WireFormatException if the xid is not that of the oldest outstanding request
      */
     Call<?> take(int xid) {
-        Call<?> call = unanswered.pollFirst();
+        Call<?> call = outstanding.pollFirst();
         if (call == null || call.xid != xid) {
             if (call != null) {
-                unanswered.addFirst(call);
+                outstanding.addFirst(call);
             }
             throw new WireFormatException("received the response to request " + xid + ", expected "
                     + (call == null ? "none" : Integer.toString(call.xid)));
@@ -66,25 +66,25 @@ final class PendingCalls {
      * Handles a connection loss. Outstanding reads wait for the next connection, unless a write was sent after them:
      * requests must take effect in the order sent, and that write may have been executed.
      *
-     * @param patienceEnds the deadline for getting the next connection
+     * @param connectionDeadline the deadline for getting the next connection
      * @return the requests that fail, in order
      */
-    Deque<Call<?>> lose(long patienceEnds) {
+    Deque<Call<?>> lose(long connectionDeadline) {
         Deque<Call<?>> lost = new ArrayDeque<>();
-        Call<?> first = unanswered.peekFirst();
+        Call<?> first = outstanding.peekFirst();
         if (first != null) {
             first.losses++;
         }
         boolean writeFollows = false;
-        while (!unanswered.isEmpty()) {
-            Call<?> call = unanswered.removeLast();
+        while (!outstanding.isEmpty()) {
+            Call<?> call = outstanding.removeLast();
             writeFollows |= call.isWrite();
             boolean repeats = call.isRepeatable() && call.losses < LOSSES_MAX;
             if (repeats && writeFollows && call.operation != OpCode.CLOSE_SESSION) {
                 call.overtaken = true;
                 lost.addFirst(call);
             } else if (repeats) {
-                call.patienceEnds = patienceEnds;
+                call.connectionDeadline = connectionDeadline;
                 unsent.addFirst(call);
             } else {
                 lost.addFirst(call);
@@ -94,23 +94,23 @@ final class PendingCalls {
     }
 
     /** Removes and returns the requests that have timed out waiting for a connection. */
-    List<Call<?>> takeImpatient(long now) {
-        List<Call<?>> impatient = new ArrayList<>();
+    List<Call<?>> takeTimedOut(long now) {
+        List<Call<?>> timedOut = new ArrayList<>();
         unsent.removeIf(call -> {
-            boolean over = now > call.patienceEnds;
+            boolean over = now > call.connectionDeadline;
             if (over) {
-                impatient.add(call);
+                timedOut.add(call);
             }
             return over;
         });
-        return impatient;
+        return timedOut;
     }
 
     /** Returns the deadline of the oldest unsent request, or {@code null} if there is none. */
     @Nullable
-    Long firstPatienceEnds() {
+    Long firstDeadline() {
         Call<?> first = unsent.peekFirst();
-        return first == null ? null : first.patienceEnds;
+        return first == null ? null : first.connectionDeadline;
     }
 
     /** Returns whether a pending request sets a watch of the given type on the path. */
@@ -119,23 +119,23 @@ final class PendingCalls {
     }
 
     /** Marks the pending requests that would register a watcher that has been removed. */
-    void undo(Call.Undoing undoing) {
-        watching(undoing.type(), undoing.path())
-                .filter(call -> call.watching != null && call.watching.watcher().equals(undoing.watcher()))
-                .forEach(call -> call.undoing = undoing);
+    void undo(Call.WatcherRemoval watcherRemoval) {
+        watching(watcherRemoval.type(), watcherRemoval.path())
+                .filter(call -> call.watching != null && call.watching.watcher().equals(watcherRemoval.watcher()))
+                .forEach(call -> call.watcherRemoval = watcherRemoval);
     }
 
     private Stream<Call<?>> watching(WatchType type, String path) {
-        return Stream.concat(unsent.stream(), unanswered.stream())
+        return Stream.concat(unsent.stream(), outstanding.stream())
                 .filter(call -> call.watching != null
                         && call.watching.kind().isOf(type)
                         && call.watching.path().equals(path));
     }
 
     /** Removes and returns all requests that were sent and have no response. */
-    List<Call<?>> takeUnanswered() {
-        List<Call<?>> sent = new ArrayList<>(unanswered);
-        unanswered.clear();
+    List<Call<?>> takeOutstanding() {
+        List<Call<?>> sent = new ArrayList<>(outstanding);
+        outstanding.clear();
         return sent;
     }
 }

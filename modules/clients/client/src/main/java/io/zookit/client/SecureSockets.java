@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
  * configured by the same TLS properties as a {@link Client}. The handshake starts with the first read or write.
  */
 public final class SecureSockets extends SSLSocketFactory {
-    private static final String ONLY_OVER = "this factory only layers TLS over a connected socket";
+    private static final String LAYERED_ONLY = "this factory only layers TLS over a connected socket";
 
     private final ClientTls tls;
 
@@ -61,21 +61,21 @@ public final class SecureSockets extends SSLSocketFactory {
 
     @Override
     public Socket createSocket(String host, int port) {
-        throw new UnsupportedOperationException(ONLY_OVER);
+        throw new UnsupportedOperationException(LAYERED_ONLY);
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress from, int fromPort) {
-        throw new UnsupportedOperationException(ONLY_OVER);
+        throw new UnsupportedOperationException(LAYERED_ONLY);
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) {
-        throw new UnsupportedOperationException(ONLY_OVER);
+        throw new UnsupportedOperationException(LAYERED_ONLY);
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress from, int fromPort) {
-        throw new UnsupportedOperationException(ONLY_OVER);
+        throw new UnsupportedOperationException(LAYERED_ONLY);
     }
 }

@@ -27,7 +27,7 @@ record ServerList(List<Server> servers, String chroot) {
         }
     }
 
-    static ServerList parse(String text, Random chance) {
+    static ServerList parse(String text, Random random) {
         int slash = text.indexOf('/');
         String hosts = slash < 0 ? text : text.substring(0, slash);
         String chroot = slash < 0 ? "" : text.substring(slash).strip();
@@ -47,7 +47,7 @@ record ServerList(List<Server> servers, String chroot) {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("\"" + text + "\" names no server: expected host:port,host:port/path");
         }
-        Collections.shuffle(servers, chance);
+        Collections.shuffle(servers, random);
         return new ServerList(List.copyOf(servers), chroot);
     }
 

@@ -47,7 +47,7 @@ final class SessionCredentials {
     }
 
     /** Returns whether the connected server supports {@link ChangesRequest}. */
-    boolean tellsChanges() {
+    boolean supportsChanges() {
         return tellsChanges;
     }
 

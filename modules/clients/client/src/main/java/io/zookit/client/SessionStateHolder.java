@@ -26,7 +26,7 @@ final class SessionStateHolder {
         return state.isFinal();
     }
 
-    void become(SessionState next) {
+    void transitionTo(SessionState next) {
         if (next != state) {
             state = next;
             callbacks.later(() -> listener.accept(next));

@@ -1,6 +1,6 @@
 package io.zookit.client;
 
-import io.zookit.client.AddressSelector.Place;
+import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.security.ClientSecurity;
 import io.zookit.client.security.Login;
 import io.zookit.client.security.Wire;
@@ -33,26 +33,26 @@ final class SocketDriver implements Runnable {
 
     private static final int ROUND_PAUSE_MILLIS_MAX = 800;
     /** The minimum connect timeout per address. */
-    private static final int CONNECT_PATIENCE_MILLIS_MIN = 1_000;
+    private static final int CONNECT_TIMEOUT_MILLIS_MIN = 1_000;
     /** After a connection that lasted this long, the client reconnects without a backoff. */
-    private static final int SERVED_WELL_MILLIS = 1_000;
+    private static final int STABLE_CONNECTION_MILLIS = 1_000;
 
     private final ClientSession session;
     private final AddressSelector addresses;
     private final ClientSecurity security;
     private final CallbackThread callbacks;
-    private final Random chance;
+    private final Random random;
     private final int timeout;
     private final ReceivedFrames received;
     private final Selector selector;
-    private final WritableSearch writableSearch;
+    private final WritableServerProbe writableProbe;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awake = new AtomicBoolean();
     private volatile boolean over;
 
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
-    private @Nullable Place place;
+    private @Nullable Endpoint endpoint;
     /** Set once the channel is connected. */
     private @Nullable Wire wire;
     /** Whether the session handshake has started on this connection. */
@@ -62,35 +62,35 @@ final class SocketDriver implements Runnable {
 
     private ByteBuffer sending = ByteBuffer.allocate(0);
     /** The number of failed attempts since the last successful connection. */
-    private int triedInVain;
+    private int failedAttempts;
 
     private long connectAt;
-    private long connectEnds;
+    private long connectDeadline;
     private long servedSince;
 
     /**
      * @param security the TLS and SASL configuration
      * @param timeout the session timeout in milliseconds; divided among the addresses to give the connect timeout
-     * @param answerBytesMax the maximum response size
+     * @param responseBytesMax the maximum response size
      */
     SocketDriver(
             ClientSession session,
             AddressSelector addresses,
             ClientSecurity security,
             CallbackThread callbacks,
-            Random chance,
+            Random random,
             int timeout,
-            int answerBytesMax)
+            int responseBytesMax)
             throws IOException {
         this.session = session;
         this.addresses = addresses;
         this.security = security;
         this.callbacks = callbacks;
-        this.chance = chance;
+        this.random = random;
         this.timeout = timeout;
-        this.received = new ReceivedFrames(answerBytesMax);
+        this.received = new ReceivedFrames(responseBytesMax);
         this.selector = Selector.open();
-        this.writableSearch = new WritableSearch(selector, addresses, security);
+        this.writableProbe = new WritableServerProbe(selector, addresses, security);
         callbacks.onCaughtUp(() -> execute(() -> {}));
     }
 
@@ -100,7 +100,7 @@ final class SocketDriver implements Runnable {
         if (over) {
             // The I/O thread and the session have ended. Run the task here, so that its request fails.
             runTasks();
-            callbacks.handOver(0);
+            callbacks.dispatch(0);
         } else if (!awake.getAndSet(true)) {
             selector.wakeup();
         }
@@ -114,7 +114,7 @@ final class SocketDriver implements Runnable {
     public void run() {
         try (selector) {
             while (!session.state().isFinal()) {
-                turn();
+                runOnce();
             }
             flush();
         } catch (IOException failure) {
@@ -122,26 +122,26 @@ final class SocketDriver implements Runnable {
         } finally {
             // Fail all pending requests, whatever has ended this thread.
             session.abandon();
-            writableSearch.stop();
+            writableProbe.stop();
             close("the session has ended");
             over = true;
             runTasks();
-            callbacks.handOver(0);
+            callbacks.dispatch(0);
         }
     }
 
-    private void turn() throws IOException {
+    private void runOnce() throws IOException {
         awake.set(true);
         runTasks();
-        keepTime(now());
+        checkTimeouts(now());
         flush();
-        callbacks.handOver(0);
+        callbacks.dispatch(0);
         awake.set(false);
         if (tasks.isEmpty() && !session.state().isFinal()) {
             selector.select(Math.max(1, wakeAt() - now()));
         }
         for (SelectionKey ready : selector.selectedKeys()) {
-            if (ready.attachment() instanceof WritableSearch search) {
+            if (ready.attachment() instanceof WritableServerProbe search) {
                 search.ready(ready);
             } else {
                 ready(ready);
@@ -150,18 +150,18 @@ final class SocketDriver implements Runnable {
         selector.selectedKeys().clear();
     }
 
-    private void keepTime(long now) {
+    private void checkTimeouts(long now) {
         if (callbacks.isBehind()) {
-            session.deaf(now);
+            session.readingSuspended(now);
         }
         String gone = session.tick(now);
         if (gone != null) {
             close(gone);
-        } else if (channel != null && !session.isServed() && now > connectEnds) {
+        } else if (channel != null && !session.isServed() && now > connectDeadline) {
             close("timed out waiting for a response");
         }
         if (session.state() == SessionState.CONNECTED_READ_ONLY) {
-            Place writable = writableSearch.search(now);
+            Endpoint writable = writableProbe.search(now);
             if (writable != null) {
                 close("switching to a read-write server");
                 addresses.prefer(writable);
@@ -179,9 +179,9 @@ final class SocketDriver implements Runnable {
             return Math.min(tick, connectAt);
         }
         if (!session.isServed()) {
-            return Math.min(tick, connectEnds + 1);
+            return Math.min(tick, connectDeadline + 1);
         }
-        return session.state() == SessionState.CONNECTED_READ_ONLY ? Math.min(tick, writableSearch.next()) : tick;
+        return session.state() == SessionState.CONNECTED_READ_ONLY ? Math.min(tick, writableProbe.next()) : tick;
     }
 
     private void runTasks() {
@@ -194,9 +194,9 @@ final class SocketDriver implements Runnable {
 
     private void connect(long now) {
         try {
-            Place next = addresses.next();
-            place = next;
-            connectEnds = now + Math.max(CONNECT_PATIENCE_MILLIS_MIN, timeout / addresses.count());
+            Endpoint next = addresses.next();
+            endpoint = next;
+            connectDeadline = now + Math.max(CONNECT_TIMEOUT_MILLIS_MIN, timeout / addresses.count());
             SocketChannel opened = SocketChannel.open();
             channel = opened;
             opened.configureBlocking(false);
@@ -208,7 +208,7 @@ final class SocketDriver implements Runnable {
         } catch (IOException failure) {
             if (channel == null) {
                 session.unreachable(failure.toString());
-                triedInVain();
+                recordFailedAttempt();
                 pause();
             } else {
                 close(text(failure));
@@ -216,15 +216,15 @@ final class SocketDriver implements Runnable {
         }
     }
 
-    private void connected(SocketChannel opened, Place at) throws IOException {
+    private void connected(SocketChannel opened, Endpoint at) throws IOException {
         Wire made = security.wire(opened, at.server().host(), at.server().port());
         wire = made;
         begin(made, at);
     }
 
     /** Starts the session handshake once the TLS handshake, if any, is complete. */
-    private void begin(Wire made, Place at) throws IOException {
-        if (made.agree()) {
+    private void begin(Wire made, Endpoint at) throws IOException {
+        if (made.handshake()) {
             // This may block while it contacts a Kerberos server.
             Login login = security.login(at.address(), at.server().host());
             begun = true;
@@ -236,7 +236,7 @@ final class SocketDriver implements Runnable {
 
     private void ready(SelectionKey ready) {
         SocketChannel from = channel;
-        Place at = place;
+        Endpoint at = endpoint;
         if (from == null || at == null || !ready.isValid()) {
             return;
         }
@@ -273,9 +273,9 @@ final class SocketDriver implements Runnable {
         paused = full;
         if (!before && session.isServed()) {
             servedSince = now();
-            triedInVain = 0;
-            LOG.debug("Served by {}.", place);
-            writableSearch.begin(servedSince);
+            failedAttempts = 0;
+            LOG.debug("Served by {}.", endpoint);
+            writableProbe.begin(servedSince);
         }
     }
 
@@ -287,7 +287,7 @@ final class SocketDriver implements Runnable {
                 session.received(new JuteReader(frame), now());
             }
         } finally {
-            callbacks.handOver(bytes);
+            callbacks.dispatch(bytes);
         }
     }
 
@@ -329,7 +329,7 @@ final class SocketDriver implements Runnable {
         if (old == null) {
             return;
         }
-        LOG.debug("Connection to {} closed: {}", place, why);
+        LOG.debug("Connection to {} closed: {}", endpoint, why);
         try (old) {
             if (wire != null) {
                 wire.end();
@@ -342,14 +342,14 @@ final class SocketDriver implements Runnable {
         wire = null;
         begun = false;
         paused = false;
-        writableSearch.stop();
+        writableProbe.stop();
         long now = now();
         boolean served = session.isServed();
-        session.disconnected(place + ": " + why, now);
+        session.disconnected(endpoint + ": " + why, now);
         if (!served) {
-            triedInVain();
+            recordFailedAttempt();
         }
-        if (served && now - servedSince >= SERVED_WELL_MILLIS) {
+        if (served && now - servedSince >= STABLE_CONNECTION_MILLIS) {
             addresses.forget();
             connectAt = now;
         } else {
@@ -357,9 +357,9 @@ final class SocketDriver implements Runnable {
         }
     }
 
-    private void triedInVain() {
-        triedInVain++;
-        if (triedInVain >= addresses.count()) {
+    private void recordFailedAttempt() {
+        failedAttempts++;
+        if (failedAttempts >= addresses.count()) {
             session.unserved();
         }
     }
@@ -368,7 +368,7 @@ final class SocketDriver implements Runnable {
     private void pause() {
         connectAt = now();
         if (addresses.isRoundOver()) {
-            connectAt += ROUND_PAUSE_MILLIS_MIN + chance.nextInt(ROUND_PAUSE_MILLIS_MAX - ROUND_PAUSE_MILLIS_MIN);
+            connectAt += ROUND_PAUSE_MILLIS_MIN + random.nextInt(ROUND_PAUSE_MILLIS_MAX - ROUND_PAUSE_MILLIS_MIN);
         }
     }
 }

@@ -20,7 +20,7 @@ public final class SteppedClient {
     private final ServerList servers;
     private final StateListeners stateListeners = new StateListeners();
     private final ClientSession session;
-    private final Streams streams;
+    private final ChangeStreams streams;
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private long now;
     private boolean delivering;
@@ -32,7 +32,7 @@ public final class SteppedClient {
      */
     public SteppedClient(ClientOptions options, Consumer<String> warnings) {
         servers = ServerList.parse(options.servers(), new Random(0));
-        streams = new Streams(new StreamCalls(servers, new StreamCalls.Carrier() {
+        streams = new ChangeStreams(new StreamCalls(servers, new StreamCalls.SessionThreads() {
             @Override
             public void execute(StreamCalls.Step step) {
                 step.run(session(), now);
@@ -104,7 +104,7 @@ public final class SteppedClient {
 
     /** Like {@link Client#changes}. */
     public ChangeStream changes(String path, ChangeListener listener) {
-        ChangeStream stream = streams.open(path, ChangeStream.FROM_NOTHING, listener);
+        ChangeStream stream = streams.open(path, ChangeStream.FROM_SNAPSHOT, listener);
         deliver();
         return stream;
     }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class StreamCalls implements StreamRequests {
     /** Gives access to the session's threads. */
-    interface Carrier {
+    interface SessionThreads {
         /** Runs a task on the I/O thread, passing it the session and the current time. */
         void execute(Step step);
 
@@ -41,12 +41,12 @@ final class StreamCalls implements StreamRequests {
     private static final long ANY_BYTES = Long.MAX_VALUE / 2;
 
     private final ServerList servers;
-    private final Carrier carrier;
-    private final OutstandingBytesLimit room = new OutstandingBytesLimit(ANY_BYTES);
+    private final SessionThreads threads;
+    private final OutstandingBytesLimit bytesLimit = new OutstandingBytesLimit(ANY_BYTES);
 
-    StreamCalls(ServerList servers, Carrier carrier) {
+    StreamCalls(ServerList servers, SessionThreads threads) {
         this.servers = servers;
-        this.carrier = carrier;
+        this.threads = threads;
     }
 
     @Override
@@ -55,14 +55,14 @@ final class StreamCalls implements StreamRequests {
                 OpCode.ADD_WATCH,
                 path,
                 Requests.pathAndNumber(servers.toServer(path), WatchMode.PERSISTENT_RECURSIVE.code()),
-                answer -> path);
-        call.watching = new Call.Watching(Watches.Kind.PERSISTENT_RECURSIVE, servers.toServer(path), watcher);
+                response -> path);
+        call.watching = new Call.WatchRegistration(Watches.Kind.PERSISTENT_RECURSIVE, servers.toServer(path), watcher);
         return send(call).thenApply(set -> call.zxid);
     }
 
     @Override
     public CompletableFuture<Long> sync(String path) {
-        Call<String> call = call(OpCode.SYNC, path, Requests.path(servers.toServer(path)), answer -> path);
+        Call<String> call = call(OpCode.SYNC, path, Requests.path(servers.toServer(path)), response -> path);
         return send(call).thenApply(synced -> call.zxid);
     }
 
@@ -75,9 +75,9 @@ final class StreamCalls implements StreamRequests {
     void unwatch(String path, WatchType type, Consumer<WatchEvent> watcher) {
         String name = servers.toServer(path);
         Call<String> removal =
-                call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), answer -> path);
-        Call.Undoing undoing = new Call.Undoing(type, name, watcher, removal);
-        carrier.execute((session, now) -> session.unwatch(undoing, now));
+                call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), response -> path);
+        Call.WatcherRemoval watcherRemoval = new Call.WatcherRemoval(type, name, watcher, removal);
+        threads.execute((session, now) -> session.unwatch(watcherRemoval, now));
     }
 
     @Override
@@ -86,7 +86,7 @@ final class StreamCalls implements StreamRequests {
                 OpCode.GET_CHILDREN2,
                 path,
                 Requests.pathAndFlag(servers.toServer(path), false),
-                answer -> withoutConfig(path, Requests.children(answer)));
+                response -> withoutConfig(path, Requests.children(response)));
         return send(call).handle((children, failure) -> {
             if (failure == null) {
                 return new Listing(children, ErrorCode.OK, call.zxid);
@@ -124,14 +124,14 @@ final class StreamCalls implements StreamRequests {
         return send(call).thenApply(part -> new Part(part.knownAfter(), part.upTo(), call.zxid, part.changes()));
     }
 
-    private Part part(JuteReader answer) {
-        long knownAfter = answer.readLong();
-        long upTo = answer.readLong();
+    private Part part(JuteReader response) {
+        long knownAfter = response.readLong();
+        long upTo = response.readLong();
         List<WatchEvent> changes = new ArrayList<>();
-        for (int left = answer.readVectorCount(CHANGE_BYTES_MIN); left > 0; left--) {
-            WatchEvent.Type type = WatchEvent.Type.ofCode(answer.readInt());
-            long zxid = answer.readLong();
-            String path = servers.toClient(answer.readRequiredString());
+        for (int left = response.readVectorCount(CHANGE_BYTES_MIN); left > 0; left--) {
+            WatchEvent.Type type = WatchEvent.Type.ofCode(response.readInt());
+            long zxid = response.readLong();
+            String path = servers.toClient(response.readRequiredString());
             if (!isConfig(path)) {
                 changes.add(new WatchEvent(type, path, zxid));
             }
@@ -141,18 +141,18 @@ final class StreamCalls implements StreamRequests {
 
     @Override
     public void later(Runnable step) {
-        carrier.later(step);
+        threads.later(step);
     }
 
-    private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Reading<T> reading) {
-        Call<T> call = new Call<>(operation, path, body, reading, new CompletableFuture<>(), room);
+    private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
+        Call<T> call = new Call<>(operation, path, body, decoder, new CompletableFuture<>(), bytesLimit);
         call.forThisConnection = true;
         return call;
     }
 
     private <T> CompletableFuture<T> send(Call<T> call) {
-        room.take(call.body.length);
-        carrier.execute((session, now) -> session.submit(call, now));
+        bytesLimit.take(call.body.length);
+        threads.execute((session, now) -> session.submit(call, now));
         return call.result;
     }
 }

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TreeComparison {
     /** The maximum number of requests in flight. */
-    private static final int ASKED_MAX = 32;
+    private static final int IN_FLIGHT_MAX = 32;
     /** A znode that was being read at this many consecutive connection losses is assumed to cause them. */
     private static final int LOSSES_MAX = 10;
 
-    private final Consumer<WatchEvent> teller;
+    private final Consumer<WatchEvent> listener;
     private final KnownZnodes known = new KnownZnodes();
     /** Whether {@code known} contains every znode that the stream may have reported. */
     private boolean complete;
@@ -34,19 +34,19 @@ final class TreeComparison {
     /** The paths still to be read, each mapped to whether its descendants must be read too. */
     private final Map<String, Boolean> unread = new HashMap<>();
 
-    private final Deque<String> unasked = new ArrayDeque<>();
-    private final Deque<String> asked = new ArrayDeque<>();
+    private final Deque<String> queued = new ArrayDeque<>();
+    private final Deque<String> inFlight = new ArrayDeque<>();
     private String root = "";
-    private long toldUpTo;
+    private long deliveredUpTo;
     private String lostAt = "";
     private int losses;
 
     /**
      * @param complete whether the stream starts by reporting the whole subtree, so that the listener has no prior state
      */
-    TreeComparison(boolean complete, Consumer<WatchEvent> teller) {
+    TreeComparison(boolean complete, Consumer<WatchEvent> listener) {
         this.complete = complete;
-        this.teller = teller;
+        this.listener = listener;
     }
 
     /**
@@ -56,7 +56,7 @@ final class TreeComparison {
      */
     void begin(String path, long upTo) {
         root = path;
-        toldUpTo = upTo;
+        deliveredUpTo = upTo;
         read(path, true);
     }
 
@@ -70,9 +70,9 @@ final class TreeComparison {
         if (before == null) {
             // Subtrees go depth first to keep the queue short. Single znodes keep the order of their events.
             if (deep) {
-                unasked.addFirst(path);
+                queued.addFirst(path);
             } else {
-                unasked.addLast(path);
+                queued.addLast(path);
             }
         } else if (before) {
             unread.put(path, true);
@@ -82,11 +82,11 @@ final class TreeComparison {
     /** Returns the next path to read, or {@code null} if there is none or too many requests are in flight. */
     @Nullable
     String next() {
-        if (asked.size() >= ASKED_MAX || unasked.isEmpty()) {
+        if (inFlight.size() >= IN_FLIGHT_MAX || queued.isEmpty()) {
             return null;
         }
-        String next = unasked.removeFirst();
-        asked.add(next);
+        String next = queued.removeFirst();
+        inFlight.add(next);
         return next;
     }
 
@@ -120,7 +120,7 @@ final class TreeComparison {
     }
 
     /** Records a change that the stream delivers from an event or a replay. */
-    void told(WatchEvent change) {
+    void delivered(WatchEvent change) {
         String path = change.path();
         if (!complete && unread.isEmpty()) {
             // No comparison has run yet. Tracking costs memory per znode and may never be needed.
@@ -132,12 +132,12 @@ final class TreeComparison {
                 // The deletion of a descendant may have been ignored because it was still to be read.
                 for (String removed : known.remove(path)) {
                     if (!removed.equals(path)) {
-                        tell(WatchEvent.Type.DELETED, removed, WatchEvent.NO_ZXID);
+                        report(WatchEvent.Type.DELETED, removed, WatchEvent.NO_ZXID);
                     }
                 }
             }
             case DATA_CHANGED -> {
-                KnownZnodes.Facts facts = known.find(path);
+                KnownZnodes.Zxids facts = known.find(path);
                 known.put(path, facts == null ? WatchEvent.NO_ZXID : facts.czxid(), change.zxid());
             }
             default -> {
@@ -148,20 +148,20 @@ final class TreeComparison {
 
     /** Discards the pending reads after a connection loss, and returns whether a retry is worthwhile. */
     boolean lost() {
-        if (!asked.isEmpty()) {
-            String at = asked.getFirst();
+        if (!inFlight.isEmpty()) {
+            String at = inFlight.getFirst();
             losses = at.equals(lostAt) ? losses + 1 : 1;
             lostAt = at;
         }
         unread.clear();
-        unasked.clear();
-        asked.clear();
+        queued.clear();
+        inFlight.clear();
         return losses < LOSSES_MAX;
     }
 
     /** Handles the response for one znode. */
     void take(String path, StreamRequests.Listing listing) {
-        asked.remove(path);
+        inFlight.remove(path);
         boolean deep = Boolean.TRUE.equals(unread.remove(path));
         if (listing.children() != null) {
             found(path, listing.children(), deep);
@@ -170,10 +170,10 @@ final class TreeComparison {
             gone(path);
             if (mayBeHeld && path.equals(root)) {
                 // No parent is read that could report this deletion as a change of its children.
-                tell(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
+                report(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
             } else if (mayBeHeld) {
                 // Deleted after its parent was read. The event was dropped, because this read was pending.
-                tell(WatchEvent.Type.CHILDREN_CHANGED, ZnodePath.parent(path), WatchEvent.NO_ZXID);
+                report(WatchEvent.Type.CHILDREN_CHANGED, ZnodePath.parent(path), WatchEvent.NO_ZXID);
             }
         } else if (deep) {
             // The znode is unreadable, but its known descendants may still be readable.
@@ -195,25 +195,25 @@ final class TreeComparison {
     }
 
     private void gone(String path) {
-        known.remove(path).forEach(each -> tell(WatchEvent.Type.DELETED, each, WatchEvent.NO_ZXID));
+        known.remove(path).forEach(each -> report(WatchEvent.Type.DELETED, each, WatchEvent.NO_ZXID));
     }
 
     /** Reports the differences of one znode, and returns whether it is new or has replaced the known one. */
     private boolean compare(String path, Stat stat) {
-        KnownZnodes.Facts before = known.find(path);
+        KnownZnodes.Zxids before = known.find(path);
         boolean other = before != null && before.czxid() != WatchEvent.NO_ZXID && before.czxid() != stat.czxid();
-        boolean isNew = other || (before == null && (complete || stat.czxid() > toldUpTo));
+        boolean isNew = other || (before == null && (complete || stat.czxid() > deliveredUpTo));
         if (other) {
             replaced(path, stat.czxid());
         }
         if (isNew) {
             created(path, stat);
         } else {
-            changed(path, stat, before == null ? toldUpTo : before.mzxid());
+            changed(path, stat, before == null ? deliveredUpTo : before.mzxid());
         }
         // The listener may hold children that the stream has never seen, also those of a znode that this one replaces.
-        if (!complete && (isNew || (before == null && stat.pzxid() > toldUpTo))) {
-            tell(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
+        if (!complete && (isNew || (before == null && stat.pzxid() > deliveredUpTo))) {
+            report(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
         }
         known.put(path, stat.czxid(), stat.mzxid());
         return isNew;
@@ -225,12 +225,12 @@ final class TreeComparison {
      */
     private void replaced(String path, long czxid) {
         removeOlder(path, czxid);
-        tell(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
+        report(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
     }
 
     private void removeOlder(String path, long czxid) {
         for (String child : known.children(path)) {
-            KnownZnodes.Facts facts = known.find(child);
+            KnownZnodes.Zxids facts = known.find(child);
             if (facts == null) {
                 removeOlder(child, czxid);
             } else if (facts.czxid() < czxid) {
@@ -240,17 +240,17 @@ final class TreeComparison {
     }
 
     private void created(String path, Stat stat) {
-        tell(WatchEvent.Type.CREATED, path, stat.czxid());
+        report(WatchEvent.Type.CREATED, path, stat.czxid());
         changed(path, stat, stat.czxid());
     }
 
-    private void changed(String path, Stat stat, long toldZxid) {
-        if (stat.mzxid() > toldZxid) {
-            tell(WatchEvent.Type.DATA_CHANGED, path, stat.mzxid());
+    private void changed(String path, Stat stat, long deliveredZxid) {
+        if (stat.mzxid() > deliveredZxid) {
+            report(WatchEvent.Type.DATA_CHANGED, path, stat.mzxid());
         }
     }
 
-    private void tell(WatchEvent.Type type, String path, long zxid) {
-        teller.accept(new WatchEvent(type, path, zxid));
+    private void report(WatchEvent.Type type, String path, long zxid) {
+        listener.accept(new WatchEvent(type, path, zxid));
     }
 }

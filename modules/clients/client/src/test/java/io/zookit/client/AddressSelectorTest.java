@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.client.AddressSelector.Place;
+import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.ServerList.Server;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -47,8 +47,8 @@ class AddressSelectorTest {
 
     @Test
     void addressCanBePreferredAndStaleAddressesDropped() throws Exception {
-        Place first = addresses.next();
-        Place other = addresses.next();
+        Endpoint first = addresses.next();
+        Endpoint other = addresses.next();
         addresses.forget();
         addresses.prefer(first);
         addresses.prefer(other);

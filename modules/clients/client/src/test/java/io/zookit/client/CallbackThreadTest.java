@@ -23,7 +23,7 @@ class CallbackThreadTest {
             callbacks.onCaughtUp(() -> seen.add("caught up"));
             callbacks.later(() -> awaitQuietly(slow));
             callbacks.later(() -> seen.add("after it"));
-            callbacks.handOver(MUCH);
+            callbacks.dispatch(MUCH);
             assertTrue(callbacks.isBehind());
             slow.countDown();
             assertEquals("after it", seen.poll(60, TimeUnit.SECONDS));
@@ -39,7 +39,7 @@ class CallbackThreadTest {
                 throw new AssertionError("as a watcher of a test does");
             });
             callbacks.later(() -> seen.add(callbacks.isCurrent() ? "there" : "elsewhere"));
-            callbacks.handOver(0);
+            callbacks.dispatch(0);
             assertEquals("there", seen.poll(60, TimeUnit.SECONDS));
         }
     }
@@ -49,7 +49,7 @@ class CallbackThreadTest {
         CallbackThread callbacks = new CallbackThread("test");
         callbacks.close();
         callbacks.later(() -> seen.add("told"));
-        callbacks.handOver(0);
+        callbacks.dispatch(0);
         assertEquals(List.of("told"), List.copyOf(seen));
     }
 

@@ -61,7 +61,7 @@ class ChangeStreamHistoryTest {
 
     private static void history(TinyTree server, Random random, List<WatchEvent> told) {
         server.create("/a");
-        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_NOTHING, new Told(told), server);
+        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new Told(told), server);
         stream.served();
         for (int step = 0; step < 60; step++) {
             int dice = random.nextInt(20);

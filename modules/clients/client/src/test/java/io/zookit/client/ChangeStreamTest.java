@@ -56,7 +56,7 @@ class ChangeStreamTest {
 
     @Test
     void deliversInitialStateAndThenChanges() {
-        ChangeStream stream = open(ChangeStream.FROM_NOTHING);
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
         expect("CREATED /a 1", "CREATED /a/b 2", "DATA_CHANGED /a/b 3", "up to date 3");
         server.create("/a/c");
         server.delete("/a/c");
@@ -66,7 +66,7 @@ class ChangeStreamTest {
 
     @Test
     void resumesAfterTheLastDeliveredChange() {
-        ChangeStream stream = open(ChangeStream.FROM_NOTHING);
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         server.create("/a/c");
         server.cut();
@@ -86,7 +86,7 @@ class ChangeStreamTest {
 
     @Test
     void transactionInterruptedTwiceIsDeliveredOnce() {
-        ChangeStream stream = open(ChangeStream.FROM_NOTHING);
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         server.create("/a/c");
         server.alsoCreate("/a/d");
@@ -102,7 +102,7 @@ class ChangeStreamTest {
 
     @Test
     void changesNoLongerRetainedAreFoundByComparison() {
-        ChangeStream stream = open(ChangeStream.FROM_NOTHING);
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         server.cut();
         server.delete("/a/b");
@@ -126,7 +126,7 @@ class ChangeStreamTest {
 
     @Test
     void recreatedZnodeIsReportedAsDeletedAndCreated() {
-        ChangeStream stream = open(ChangeStream.FROM_NOTHING);
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         server.cut();
         server.delete("/a/b");
@@ -140,7 +140,7 @@ class ChangeStreamTest {
 
     @Test
     void eventsDuringAComparisonAreDeliveredOnce() {
-        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_NOTHING, listener, server);
+        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, listener, server);
         stream.served();
         server.answer();
         server.set("/a");
@@ -156,7 +156,7 @@ class ChangeStreamTest {
 
     @Test
     void interruptedComparisonResumesFromDeliveredState() {
-        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_NOTHING, listener, server);
+        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, listener, server);
         stream.served();
         server.answer();
         server.answer();
@@ -173,7 +173,7 @@ class ChangeStreamTest {
     void anEventWithoutAZxidHasTheZnodeRead() {
         server.eventsHaveZxids = false;
         server.knownAfter = Long.MAX_VALUE;
-        open(ChangeStream.FROM_NOTHING);
+        open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         server.set("/a");
         server.create("/a/c");
@@ -261,7 +261,7 @@ class ChangeStreamTest {
 
     @Test
     void aRemovedWatchIsSetAgain() {
-        ChangeStream stream = open(ChangeStream.FROM_NOTHING);
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         server.cut();
         server.set("/a");
@@ -295,7 +295,7 @@ class ChangeStreamTest {
 
     @Test
     void nothingIsDeliveredAfterClose() {
-        ChangeStream closed = open(ChangeStream.FROM_NOTHING);
+        ChangeStream closed = open(ChangeStream.FROM_SNAPSHOT);
         told.clear();
         closed.close();
         assertFalse(server.isWatched());
@@ -308,7 +308,7 @@ class ChangeStreamTest {
 
     @Test
     void znodeThatBreaksEveryConnectionEndsTheStream() {
-        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_NOTHING, listener, server);
+        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, listener, server);
         for (int loss = 0; loss < 10; loss++) {
             expect();
             stream.served();

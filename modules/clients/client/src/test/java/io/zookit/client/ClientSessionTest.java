@@ -247,7 +247,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         connect(0x17, 0);
         assertTrue(session.isCertain(TIMEOUT * 2 / 3 - 1));
         assertFalse(session.isCertain(TIMEOUT * 2 / 3));
-        session.deaf(TIMEOUT);
+        session.readingSuspended(TIMEOUT);
         assertFalse(session.isCertain(TIMEOUT), "nothing was heard");
         session.disconnected("cut", 0);
         assertFalse(session.isCertain(0), "another server may have ended it");
@@ -347,11 +347,11 @@ class ClientSessionTest extends SessionWithoutSocket {
         session.unserved();
         String both = "No server of [one:2181] responds."
                 + " Last tried one (127.0.0.1): closed; before that one (::1): refused";
-        assertEquals(List.of(both), troubles);
+        assertEquals(List.of(both), connectFailures);
         connect(0x17, 0);
         session.disconnected("one: gone", 0);
         session.unserved();
-        assertEquals(List.of(both, "No server of [one:2181] responds. Last tried one: gone"), troubles);
+        assertEquals(List.of(both, "No server of [one:2181] responds. Last tried one: gone"), connectFailures);
     }
 
     /** Reason: the ephemeral znodes would stay until the servers miss the client. */

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.client.AddressSelector.Place;
+import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.ServerList.Server;
 import io.zookit.model.ErrorCode;
 import java.io.IOException;
@@ -122,7 +122,7 @@ class ConnectingTest {
 
     @Test
     void anAddressIsOutOfReachForSocketsOfAnotherKind() throws Exception {
-        Place place = new Place(new Server("::1", 1), InetAddress.getByName("::1"));
+        Endpoint place = new Endpoint(new Server("::1", 1), InetAddress.getByName("::1"));
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.INET)) {
             assertThrows(IOException.class, () -> place.connect(channel), "the client goes on with the next address");
         }

@@ -88,7 +88,7 @@ class ReceivingTest {
     /** A server that has sent some bytes, of which so many come at a time. */
     private record Pieces(ByteBuffer sent, int size) implements Wire {
         @Override
-        public boolean agree() {
+        public boolean handshake() {
             return true;
         }
 
@@ -117,12 +117,12 @@ class ReceivingTest {
 
     @Test
     void framesAreIndependentOfFragmentation() throws IOException {
-        Random chance = new Random(7);
+        Random random = new Random(7);
         List<byte[]> frames = new ArrayList<>();
         JuteWriter sent = new JuteWriter(1024);
         for (int length : new int[] {0, 1, 5, 3_000, 200_000, 0, 2_044, 2_045, 64 * 1024, 65 * 1024, 7}) {
             byte[] frame = new byte[length];
-            chance.nextBytes(frame);
+            random.nextBytes(frame);
             frames.add(frame);
             sent.writeBuffer(frame);
         }

@@ -20,13 +20,13 @@ abstract class SessionWithoutSocket {
     static final int TIMEOUT = 9000;
 
     final List<SessionState> states = new ArrayList<>();
-    final List<String> troubles = new ArrayList<>();
+    final List<String> connectFailures = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
     final ClientSession session = new ClientSession(
             ClientOptions.of("one/app")
                     .withSessionTimeout(Duration.ofMillis(TIMEOUT))
                     .withStateListener(states::add)
-                    .withTroubleListener(troubles::add),
+                    .withTroubleListener(connectFailures::add),
             ServerList.parse("one/app", new Random(1)),
             new ClientSession.Callbacks() {
                 @Override
@@ -60,7 +60,7 @@ abstract class SessionWithoutSocket {
 
     void submitWatching(OpCode operation, Watches.Kind kind, String path, Consumer<WatchEvent> watcher) {
         Call<Integer> call = call(operation, path);
-        call.watching = new Call.Watching(kind, path, watcher);
+        call.watching = new Call.WatchRegistration(kind, path, watcher);
         session.submit(call, 0);
     }
 
@@ -72,7 +72,7 @@ abstract class SessionWithoutSocket {
                 body -> body.remaining(),
                 new CompletableFuture<>(),
                 new OutstandingBytesLimit(1));
-        call.unwatching = new Call.Unwatching(type, path, evenAlone);
+        call.watchRemoval = new Call.WatchRemoval(type, path, evenAlone);
         return call;
     }
 

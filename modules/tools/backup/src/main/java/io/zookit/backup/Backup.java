@@ -84,15 +84,15 @@ public final class Backup {
     private BackupSummary attempt(String top, Path target) throws IOException {
         CompletableFuture<BackupSummary> result = new CompletableFuture<>();
         Link link = new Link(result);
-        try (ZnodeSpool readings = new ZnodeSpool(target);
+        try (ZnodeSpool spool = new ZnodeSpool(target);
                 Client client = connection.withoutChroot().open(link::changed)) {
             ClientSource source = new ClientSource(client, connection, result);
-            Set<String> leftOut = connection.isWholeTree() ? Set.of(ZnodePath.CONFIG, RestorePaths.ROOT) : Set.of();
+            Set<String> excluded = connection.isWholeTree() ? Set.of(ZnodePath.CONFIG, RestorePaths.ROOT) : Set.of();
             BackupCapture capture = new BackupCapture(
                     source,
                     top,
-                    leftOut,
-                    readings,
+                    excluded,
+                    spool,
                     zxid -> new BackupWriter(target, new Header(zxid, clock.millis(), connection.servers(), top)),
                     progress,
                     result::complete);
@@ -137,7 +137,7 @@ public final class Backup {
     /** Fails the attempt when the connection is lost. */
     private static final class Link {
         private final CompletableFuture<BackupSummary> result;
-        private boolean stood;
+        private boolean wasConnected;
 
         Link(CompletableFuture<BackupSummary> result) {
             this.result = result;
@@ -147,8 +147,8 @@ public final class Backup {
             if (state == SessionState.AUTH_FAILED) {
                 result.completeExceptionally(new BackupException(Connection.REFUSED));
             } else if (state == SessionState.CONNECTED) {
-                stood = true;
-            } else if (stood) {
+                wasConnected = true;
+            } else if (wasConnected) {
                 result.completeExceptionally(new ConnectionLostException());
             }
         }

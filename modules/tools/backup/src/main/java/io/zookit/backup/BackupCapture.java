@@ -23,93 +23,93 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackupCapture {
     /** How often the file is written before the backup fails because of concurrent ACL changes. */
-    private static final int DELIVERIES_MAX = 10;
+    private static final int WRITE_ATTEMPTS_MAX = 10;
 
     /** Opens the file once the zxid is known. */
-    interface Writers {
+    interface WriterFactory {
         BackupWriter open(long zxid) throws IOException;
     }
 
     private final BackupSource source;
     private final String top;
-    private final Set<String> leftOut;
-    private final ZnodeSpool readings;
-    private final Writers writers;
+    private final Set<String> excluded;
+    private final ZnodeSpool spool;
+    private final WriterFactory writers;
     private final BackupProgress progress;
     private final Consumer<BackupSummary> done;
 
     private final ChangedZnodes changed = new ChangedZnodes();
-    private final ConsistentCutFinder settlement;
+    private final ConsistentCutFinder cutFinder;
     private @Nullable BackupWriter writer;
     private long znodes;
     private int deliveries;
 
     /**
      * @param top the root of the subtree
-     * @param leftOut the roots of subtrees to exclude
+     * @param excluded the roots of subtrees to exclude
      */
     BackupCapture(
             BackupSource source,
             String top,
-            Set<String> leftOut,
-            ZnodeSpool readings,
-            Writers writers,
+            Set<String> excluded,
+            ZnodeSpool spool,
+            WriterFactory writers,
             BackupProgress progress,
             Consumer<BackupSummary> done) {
         this.source = source;
         this.top = top;
-        this.leftOut = leftOut;
-        this.readings = readings;
+        this.excluded = excluded;
+        this.spool = spool;
         this.writers = writers;
         this.progress = progress;
         this.done = done;
-        this.settlement = new ConsistentCutFinder(source, changed, readings, top, this::deliver);
+        this.cutFinder = new ConsistentCutFinder(source, changed, spool, top, this::deliver);
     }
 
     /** Starts reading. The watch must already be set. */
     void begin() {
-        new InitialScan(source, leftOut, new FirstReading()).begin(top);
+        new InitialScan(source, excluded, new ScanListener()).begin(top);
     }
 
     /** Handles a watch event. */
     void event(WatchEvent event) {
-        if (leftOut.stream()
+        if (excluded.stream()
                 .noneMatch(path -> event.path().equals(path) || event.path().startsWith(path + "/"))) {
             changed.event(event.type(), event.path());
-            settlement.event(event.path());
+            cutFinder.event(event.path());
         }
     }
 
-    private void deliver(ConsistentCut moment) {
+    private void deliver(ConsistentCut cut) {
         try {
-            if (++deliveries > DELIVERIES_MAX) {
+            if (++deliveries > WRITE_ATTEMPTS_MAX) {
                 throw new BackupException(
                         "ACLs change too often to find a consistent zxid." + " Retry under lower write load.");
             }
-            BackupWriter opened = writers.open(moment.zxid());
+            BackupWriter opened = writers.open(cut.zxid());
             writer = opened;
             new BackupFileAssembler(
-                            source, moment, readings, opened, (changed, missing) -> delivered(opened, changed, missing))
-                    .goOn();
+                            source, cut, spool, opened, (changed, missing) -> delivered(opened, changed, missing))
+                    .advance();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void delivered(BackupWriter written, List<String> doubtful, List<String> missing) {
+    private void delivered(BackupWriter written, List<String> staleAcls, List<String> missing) {
         try (written) {
             writer = null;
-            if (doubtful.isEmpty() && missing.isEmpty()) {
+            if (staleAcls.isEmpty() && missing.isEmpty()) {
                 done.accept(written.finish());
                 return;
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        changed.moveOn();
-        doubtful.forEach(changed::doubt);
-        missing.forEach(changed::unheard);
-        settlement.begin();
+        changed.resume();
+        staleAcls.forEach(changed::markStale);
+        missing.forEach(changed::markUnreported);
+        cutFinder.begin();
     }
 
     /** Deletes the unfinished file. */
@@ -120,29 +120,29 @@ final class BackupCapture {
     }
 
     /** Stores the results of the initial scan. */
-    private final class FirstReading implements InitialScan.Found {
+    private final class ScanListener implements InitialScan.Listener {
         @Override
         public void znode(ZnodeRead reading) {
-            readings.addFirst(reading);
+            spool.addFirst(reading);
             changed.firstRead(reading.znode().path());
             if (changed.find(reading.znode().path()) != null) {
-                changed.present(reading, readings.addLater(reading));
+                changed.present(reading, spool.addLater(reading));
             }
             progress.read(++znodes);
         }
 
         @Override
-        public void nothing(String path) {
+        public void absent(String path) {
             changed.absent(path);
         }
 
         @Override
         public void end() {
-            readings.endFirst();
+            spool.endFirst();
             if (znodes == 0) {
                 throw new BackupException(top + " does not exist, or is ephemeral: there is nothing to back up");
             }
-            settlement.begin();
+            cutFinder.begin();
         }
     }
 }

@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * no watch event reported.
  */
 final class BackupFileAssembler {
-    private static final int QUESTIONS_MAX = 20;
+    private static final int REQUESTS_MAX = 20;
     /** Znodes checked in one multiRead. It returns their data too, so large znodes are checked individually. */
-    private static final int TOGETHER_MAX = 100;
+    private static final int MULTI_READ_ZNODES_MAX = 100;
 
-    private static final int LITTLE_BYTES = 4 * 1024;
-    private static final int SHORT_PATH_CHARS = BackupSource.TOGETHER_PATH_CHARS_MAX / TOGETHER_MAX;
+    private static final int SMALL_DATA_BYTES = 4 * 1024;
+    private static final int SHORT_PATH_CHARS = BackupSource.MULTI_READ_PATH_CHARS_MAX / MULTI_READ_ZNODES_MAX;
     private static final long DATA_BYTES_MAX = 8 * 1024 * 1024;
 
     /** Receives the result. */
-    interface Ended {
+    interface Listener {
         /**
          * The file is valid only if both lists are empty.
          *
@@ -42,98 +42,97 @@ final class BackupFileAssembler {
      *
      * @param listedZxid its children as of this zxid are known, from a listing or from events
      */
-    private record Delivered(ZnodeRead reading, long listedZxid) {
+    private record OutputZnode(ZnodeRead reading, long listedZxid) {
         SavedZnode znode() {
             return reading.znode();
         }
     }
 
     private final BackupSource source;
-    private final ConsistentCut moment;
-    private final ZnodeSpool readings;
+    private final ConsistentCut cut;
+    private final ZnodeSpool spool;
     private final BackupWriter writer;
-    private final Ended done;
+    private final Listener done;
 
-    private final ZnodeSpool.First first;
+    private final ZnodeSpool.ScanCursor first;
     /** Changed znodes that were written in place of their initial read. */
     private final Set<String> placed = new HashSet<>();
     /** The remaining changed znodes, written after the initial scan. */
     private @Nullable Iterator<String> others;
 
-    private final List<String> doubtful = new ArrayList<>();
-    private final HiddenZnodes hidden;
-    private int questions;
+    private final List<String> staleAcls = new ArrayList<>();
+    private final UnreportedZnodeFinder hidden;
+    private int pendingRequests;
     private long dataBytes;
     private boolean ended;
 
-    BackupFileAssembler(
-            BackupSource source, ConsistentCut moment, ZnodeSpool readings, BackupWriter writer, Ended done) {
+    BackupFileAssembler(BackupSource source, ConsistentCut cut, ZnodeSpool spool, BackupWriter writer, Listener done) {
         this.source = source;
-        this.moment = moment;
-        this.readings = readings;
+        this.cut = cut;
+        this.spool = spool;
         this.writer = writer;
         this.done = done;
-        this.first = readings.first();
-        this.hidden = new HiddenZnodes(source, moment, this::goOn);
+        this.first = spool.first();
+        this.hidden = new UnreportedZnodeFinder(source, cut, this::advance);
     }
 
-    void goOn() {
-        while (!ended && questions < QUESTIONS_MAX && dataBytes < DATA_BYTES_MAX && hidden.hasRoom()) {
-            List<Delivered> together = new ArrayList<>();
-            Delivered next = next();
+    void advance() {
+        while (!ended && pendingRequests < REQUESTS_MAX && dataBytes < DATA_BYTES_MAX && hidden.hasRoom()) {
+            List<OutputZnode> batch = new ArrayList<>();
+            OutputZnode next = next();
             while (next != null
-                    && next.znode().dataBytes() <= LITTLE_BYTES
+                    && next.znode().dataBytes() <= SMALL_DATA_BYTES
                     && next.znode().path().length() <= SHORT_PATH_CHARS) {
-                together.add(next);
-                next = together.size() < TOGETHER_MAX ? next() : null;
+                batch.add(next);
+                next = batch.size() < MULTI_READ_ZNODES_MAX ? next() : null;
             }
-            if (!together.isEmpty()) {
-                askTogether(together);
+            if (!batch.isEmpty()) {
+                requestBatch(batch);
             }
             if (next != null) {
-                askAlone(next);
-            } else if (together.size() < TOGETHER_MAX) {
+                requestStat(next);
+            } else if (batch.size() < MULTI_READ_ZNODES_MAX) {
                 ended = true;
                 first.close();
             }
         }
-        if (ended && questions == 0 && hidden.isDone()) {
-            done.delivered(doubtful, hidden.found());
+        if (ended && pendingRequests == 0 && hidden.isDone()) {
+            done.delivered(staleAcls, hidden.found());
         }
     }
 
-    private void askTogether(List<Delivered> znodes) {
+    private void requestBatch(List<OutputZnode> znodes) {
         long bytes = znodes.stream().mapToLong(each -> each.znode().size()).sum();
-        questions++;
+        pendingRequests++;
         dataBytes += bytes;
-        source.together(znodes.stream().map(each -> each.znode().path()).toList(), answer -> {
-            questions--;
+        source.multiRead(znodes.stream().map(each -> each.znode().path()).toList(), response -> {
+            pendingRequests--;
             dataBytes -= bytes;
             for (int i = 0; i < znodes.size(); i++) {
-                Data data = answer == null ? null : answer.parts().get(i).data();
+                Data data = response == null ? null : response.parts().get(i).data();
                 take(znodes.get(i), data == null ? null : data.stat());
             }
-            goOn();
+            advance();
         });
     }
 
-    private void askAlone(Delivered delivered) {
-        questions++;
+    private void requestStat(OutputZnode delivered) {
+        pendingRequests++;
         dataBytes += delivered.znode().size();
         source.stat(delivered.znode().path(), stat -> {
-            questions--;
+            pendingRequests--;
             dataBytes -= delivered.znode().size();
             take(delivered, stat);
-            goOn();
+            advance();
         });
     }
 
-    private void take(Delivered delivered, @Nullable Stat stat) {
+    private void take(OutputZnode delivered, @Nullable Stat stat) {
         ZnodeRead reading = delivered.reading();
         if (stat != null && reading.isSame(stat)) {
             hidden.look(reading.znode().path(), delivered.listedZxid(), stat);
             if (stat.aversion() != reading.aversion()) {
-                doubtful.add(reading.znode().path());
+                staleAcls.add(reading.znode().path());
             }
         }
         try {
@@ -144,33 +143,33 @@ final class BackupFileAssembler {
     }
 
     /** Parents precede children: by scan order for the initial scan, and by path order for newer znodes. */
-    private @Nullable Delivered next() {
+    private @Nullable OutputZnode next() {
         if (others == null) {
             for (ZnodeRead reading = first.next(); reading != null; reading = first.next()) {
                 String path = reading.znode().path();
-                ConsistentCut.Known known = moment.find(path);
+                ConsistentCut.ZnodeState known = cut.find(path);
                 if (known == null) {
-                    return new Delivered(reading, reading.pzxid());
+                    return new OutputZnode(reading, reading.pzxid());
                 }
                 if (known.state() == ChangedZnodes.State.PRESENT) {
                     placed.add(path);
-                    ZnodeRead later = readings.later(known.offset());
-                    return later.czxid() == reading.czxid() ? new Delivered(later, reading.pzxid()) : asNew(later);
+                    ZnodeRead later = spool.later(known.offset());
+                    return later.czxid() == reading.czxid() ? new OutputZnode(later, reading.pzxid()) : asNew(later);
                 }
             }
-            others = moment.present().stream()
+            others = cut.present().stream()
                     .filter(path -> !placed.contains(path))
                     .iterator();
         }
         if (!others.hasNext()) {
             return null;
         }
-        ConsistentCut.Known known = moment.find(others.next());
-        return known == null ? null : asNew(readings.later(known.offset()));
+        ConsistentCut.ZnodeState known = cut.find(others.next());
+        return known == null ? null : asNew(spool.later(known.offset()));
     }
 
     /** Events reported a new znode and all of its children. */
-    private static Delivered asNew(ZnodeRead reading) {
-        return new Delivered(reading, reading.czxid());
+    private static OutputZnode asNew(ZnodeRead reading) {
+        return new OutputZnode(reading, reading.czxid());
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupReader implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
-    private static final int LOOK_BYTES = 512;
+    private static final int PROBE_BYTES = 512;
 
     private final Path path;
     private final Header header;
@@ -45,7 +45,7 @@ public final class BackupReader implements AutoCloseable {
             return false;
         }
         try (InputStream file = Files.newInputStream(path)) {
-            byte[] begin = file.readNBytes(LOOK_BYTES);
+            byte[] begin = file.readNBytes(PROBE_BYTES);
             for (byte each : begin) {
                 if (each == 0) {
                     return true;

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * the implementation aborts the backup instead of delivering a response.
  */
 interface BackupSource {
-    /** The total path length of a {@link #together} request with several paths. In UTF-8 it stays below the default jute.maxbuffer. */
-    int TOGETHER_PATH_CHARS_MAX = 256 * 1024;
+    /** The total path length of a {@link #multiRead} request with several paths. In UTF-8 it stays below the default jute.maxbuffer. */
+    int MULTI_READ_PATH_CHARS_MAX = 256 * 1024;
     /** No more requests are sent while the paths of pending ones have this total length. */
     int PENDING_PATH_CHARS_MAX = 1024 * 1024;
 
     /** Receives a response. */
-    interface Answer<T> {
+    interface Callback<T> {
         /**
          * @param value {@code null} if the znode does not exist
          */
@@ -47,17 +47,17 @@ interface BackupSource {
         }
     }
 
-    void accessList(String path, Answer<AccessList> answer);
+    void accessList(String path, Callback<AccessList> answer);
 
     /**
      * Lists the children of a znode. Unlike the other responses, this one may arrive out of order, and after the events of later changes.
      *
      * @param expected the number of children in a recent stat
      */
-    void children(String path, int expected, Answer<Listing> answer);
+    void children(String path, int expected, Callback<Listing> answer);
 
-    void stat(String path, Answer<Stat> answer);
+    void stat(String path, Callback<Stat> answer);
 
     /** Reads several znodes as of one zxid. A part can fail only with NO_NODE. */
-    void together(List<String> paths, Answer<DataTogether> answer);
+    void multiRead(List<String> paths, Callback<DataTogether> answer);
 }

@@ -86,12 +86,12 @@ final class ChangedZnodes {
     private final Set<String> busy = new LinkedHashSet<>();
     private final Map<String, Events> waiting = new LinkedHashMap<>();
     /** The candidates that are still valid, oldest first. */
-    private final List<ConsistentCut> moments = new ArrayList<>();
+    private final List<ConsistentCut> candidates = new ArrayList<>();
 
-    private boolean still;
+    private boolean paused;
 
     void event(WatchEvent.Type type, String path) {
-        if (still) {
+        if (paused) {
             waiting.merge(path, new Events(type, type), (old, added) -> new Events(old.first(), added.last()));
         } else {
             apply(path, new Events(type, type));
@@ -99,13 +99,13 @@ final class ChangedZnodes {
     }
 
     /** Pauses: later events are deferred. */
-    void standStill() {
-        still = true;
+    void pause() {
+        paused = true;
     }
 
     /** Resumes and applies the deferred events. */
-    void moveOn() {
-        still = false;
+    void resume() {
+        paused = false;
         waiting.forEach(this::apply);
         waiting.clear();
     }
@@ -137,17 +137,17 @@ final class ChangedZnodes {
 
     /** Lets each candidate moment preserve the current state of a znode. */
     private void changing(String path, @Nullable Entry entry, boolean replaced) {
-        for (ConsistentCut moment : moments) {
-            if (replaced && moment.misses(path)) {
-                moment.lose();
+        for (ConsistentCut cut : candidates) {
+            if (replaced && cut.misses(path)) {
+                cut.lose();
             }
-            moment.keep(path, entry);
+            cut.keep(path, entry);
         }
     }
 
     /** The candidates that are still valid, oldest first. */
-    List<ConsistentCut> moments() {
-        return moments;
+    List<ConsistentCut> candidates() {
+        return candidates;
     }
 
     private Entry added(String path) {
@@ -219,7 +219,7 @@ final class ChangedZnodes {
     }
 
     /** Marks a znode and its ACL for rereading although there was no event. */
-    void doubt(String path) {
+    void markStale(String path) {
         Entry entry = entries.get(path);
         changing(path, entry, false);
         if (entry == null) {
@@ -232,7 +232,7 @@ final class ChangedZnodes {
     }
 
     /** Marks a znode for reading that exists although no event reported it. */
-    void unheard(String path) {
+    void markUnreported(String path) {
         Entry entry = entries.get(path);
         changing(path, entry, false);
         setUnread(path, entry == null ? added(path) : entry);

@@ -51,26 +51,26 @@ final class ClientSource implements BackupSource {
      */
     void watch(String top, Consumer<WatchEvent> watcher, Runnable ready) {
         String path = connection.toServer(top);
-        ask(top, client.sync(path), synced -> {});
-        ask(top, client.getTogether(Extensions.probe()), probed -> {
-            readsTypes = probed != null && Extensions.areSupported(probed);
+        request(top, client.sync(path), synced -> {});
+        request(top, client.getTogether(RestoreExtensionProbe.probe()), probed -> {
+            readsTypes = probed != null && RestoreExtensionProbe.areSupported(probed);
         });
         CompletableFuture<String> watch = client.watch(
                 path,
                 WatchMode.PERSISTENT_RECURSIVE,
                 event -> guarded(() ->
                         watcher.accept(new WatchEvent(event.type(), connection.toClient(event.path()), event.zxid()))));
-        ask(top, watch, watched -> ready.run());
+        request(top, watch, watched -> ready.run());
     }
 
     @Override
-    public void accessList(String path, Answer<AccessList> answer) {
-        ask(path, client.accessList(connection.toServer(path)), list -> {
+    public void accessList(String path, Callback<AccessList> response) {
+        request(path, client.accessList(connection.toServer(path)), list -> {
             if (list != null && list.entries().stream().anyMatch(ClientSource::isHidden)) {
                 throw new BackupException(path + ": the server hides the password hashes in its ACL."
                         + " Use the credentials of the superuser (--auth) or of a user with ADMIN permission.");
             }
-            answer.take(list);
+            response.take(list);
         });
     }
 
@@ -79,14 +79,14 @@ final class ClientSource implements BackupSource {
     }
 
     @Override
-    public void children(String path, int expected, Answer<Listing> answer) {
+    public void children(String path, int expected, Callback<Listing> response) {
         String serverPath = connection.toServer(path);
         CompletableFuture<Listing> listing = expected > CHILD_STATS_MAX
                 ? names(serverPath)
                 : client.tryChildrenWithStats(serverPath).thenCompose(listed -> listed.map(ChildStats::children)
                         .map(stats -> CompletableFuture.completedFuture(new Listing(stats.keySet(), stats)))
                         .orElseGet(() -> names(serverPath)));
-        ask(path, listing, answer);
+        request(path, listing, response);
     }
 
     private CompletableFuture<Listing> names(String serverPath) {
@@ -94,34 +94,34 @@ final class ClientSource implements BackupSource {
     }
 
     @Override
-    public void stat(String path, Answer<Stat> answer) {
-        ask(path, client.stat(connection.toServer(path), null), answer);
+    public void stat(String path, Callback<Stat> response) {
+        request(path, client.stat(connection.toServer(path), null), response);
     }
 
     @Override
-    public void together(List<String> paths, Answer<DataTogether> answer) {
+    public void multiRead(List<String> paths, Callback<DataTogether> response) {
         List<String> serverPaths = paths.stream()
                 .map(connection::toServer)
                 .map(path -> readsTypes ? RestorePaths.of(RestorePaths.RAW, path) : path)
                 .toList();
-        ask(paths.size() + " znodes", client.getTogether(serverPaths), read -> {
+        request(paths.size() + " znodes", client.getTogether(serverPaths), read -> {
             for (int i = 0; read != null && i < paths.size(); i++) {
                 ErrorCode error = read.parts().get(i).error();
                 if (error != ErrorCode.OK && error != ErrorCode.NO_NODE) {
                     throw explained(paths.get(i), error, error.toString());
                 }
             }
-            answer.take(read);
+            response.take(read);
         });
     }
 
-    private <T> void ask(String what, CompletableFuture<T> question, Answer<T> answer) {
+    private <T> void request(String what, CompletableFuture<T> request, Callback<T> response) {
         // guarded() reports any failure, so the returned future is not needed.
-        var unused = question.whenComplete((value, failure) -> guarded(() -> {
+        var unused = request.whenComplete((value, failure) -> guarded(() -> {
             if (failure != null) {
                 checkAbsent(what, failure);
             }
-            answer.take(failure == null ? value : null);
+            response.take(failure == null ? value : null);
         }));
     }
 

@@ -21,17 +21,17 @@ final class ConsistentCut {
      *
      * @param offset its position in {@link ZnodeSpool}, if it is present
      */
-    record Known(State state, long offset) {
-        static final Known ABSENT = new Known(State.ABSENT, 0);
+    record ZnodeState(State state, long offset) {
+        static final ZnodeState ABSENT = new ZnodeState(State.ABSENT, 0);
         /** No event had reported it: it was as in the initial scan, or did not exist. */
-        private static final Known UNCHANGED = new Known(State.UNREAD, 0);
+        private static final ZnodeState UNCHANGED = new ZnodeState(State.UNREAD, 0);
     }
 
     private final ChangedZnodes changed;
     private final long zxid;
     private final Set<String> missing;
     /** Znodes that have changed since, or were missing. */
-    private final Map<String, Known> then = new HashMap<>();
+    private final Map<String, ZnodeState> then = new HashMap<>();
 
     private boolean lost;
 
@@ -62,7 +62,7 @@ final class ConsistentCut {
     }
 
     /** Supplies a missing znode. */
-    void found(String path, Known known) {
+    void found(String path, ZnodeState known) {
         missing.remove(path);
         then.put(path, known);
     }
@@ -70,19 +70,20 @@ final class ConsistentCut {
     /** Preserves a znode's state before it is updated. */
     void keep(String path, @Nullable Entry entry) {
         if (!missing.contains(path)) {
-            then.putIfAbsent(path, entry == null ? Known.UNCHANGED : new Known(entry.state(), entry.offset()));
+            then.putIfAbsent(
+                    path, entry == null ? ZnodeState.UNCHANGED : new ZnodeState(entry.state(), entry.offset()));
         }
     }
 
     /** Returns the state of a znode at this zxid, or {@code null} if the initial scan applies. */
     @Nullable
-    Known find(String path) {
-        Known known = then.get(path);
+    ZnodeState find(String path) {
+        ZnodeState known = then.get(path);
         if (known != null) {
-            return known == Known.UNCHANGED ? null : known;
+            return known == ZnodeState.UNCHANGED ? null : known;
         }
         Entry entry = changed.find(path);
-        return entry == null ? null : new Known(entry.state(), entry.offset());
+        return entry == null ? null : new ZnodeState(entry.state(), entry.offset());
     }
 
     /** Returns the paths of the changed znodes that existed, parents first. */
@@ -91,7 +92,7 @@ final class ConsistentCut {
         paths.addAll(then.keySet());
         List<String> present = new ArrayList<>();
         for (String path : paths) {
-            Known known = find(path);
+            ZnodeState known = find(path);
             if (known != null && known.state() == State.PRESENT) {
                 present.add(path);
             }

@@ -2,7 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.backup.ChangedZnodes.Entry;
 import io.zookit.backup.ChangedZnodes.State;
-import io.zookit.backup.ConsistentCut.Known;
+import io.zookit.backup.ConsistentCut.ZnodeState;
 import io.zookit.client.AccessList;
 import io.zookit.client.Data;
 import io.zookit.client.DataTogether;
@@ -33,28 +33,28 @@ import org.jspecify.annotations.Nullable;
  * that a change is read soon after its event and there are more candidates.
  */
 final class ConsistentCutFinder {
-    private static final int ASKED_MAX = 1_000;
+    private static final int ROUND_ZNODES_MAX = 1_000;
     /** Bounds the size of a round's response. */
-    private static final long ASKED_BYTES_MAX = 16 * 1024 * 1024;
+    private static final long ROUND_BYTES_MAX = 16 * 1024 * 1024;
     /** The number of rounds in flight. */
-    private static final int UNDER_WAY_MAX = 8;
+    private static final int ROUNDS_IN_FLIGHT_MAX = 8;
     /** The number of candidate zxids. */
-    private static final int MOMENTS_MAX = 2 * UNDER_WAY_MAX;
-    /** With {@link #UNDER_WAY_MAX} rounds in flight, this amounts to many seconds. */
+    private static final int CANDIDATES_MAX = 2 * ROUNDS_IN_FLIGHT_MAX;
+    /** With {@link #ROUNDS_IN_FLIGHT_MAX} rounds in flight, this amounts to many seconds. */
     private static final int ROUNDS_MAX = 100_000;
 
     private final BackupSource source;
     private final ChangedZnodes changed;
-    private final ZnodeSpool readings;
+    private final ZnodeSpool spool;
     private final String top;
     private final Consumer<ConsistentCut> found;
 
     private boolean searching;
     private int rounds;
-    private int underWay;
-    private long bytesUnderWay;
+    private int roundsInFlight;
+    private long bytesInFlight;
     /** The paths that the rounds in flight will return. */
-    private final Set<String> asked = new HashSet<>();
+    private final Set<String> requested = new HashSet<>();
 
     private long events;
     private long eventsAtLastRound;
@@ -65,14 +65,10 @@ final class ConsistentCutFinder {
      * @param found receives the result; {@link ChangedZnodes} is paused at that point
      */
     ConsistentCutFinder(
-            BackupSource source,
-            ChangedZnodes changed,
-            ZnodeSpool readings,
-            String top,
-            Consumer<ConsistentCut> found) {
+            BackupSource source, ChangedZnodes changed, ZnodeSpool spool, String top, Consumer<ConsistentCut> found) {
         this.source = source;
         this.changed = changed;
-        this.readings = readings;
+        this.spool = spool;
         this.top = top;
         this.found = found;
     }
@@ -80,36 +76,36 @@ final class ConsistentCutFinder {
     void begin() {
         searching = true;
         rounds = 0;
-        ask();
+        request();
     }
 
     /** Handles an event that {@link ChangedZnodes} has already received. */
     void event(String path) {
         if (searching) {
             events++;
-            asked.remove(path);
-            if (hasRoom() && (events - eventsAtLastRound) * UNDER_WAY_MAX > eventsPerRound) {
-                ask();
+            requested.remove(path);
+            if (hasRoom() && (events - eventsAtLastRound) * ROUNDS_IN_FLIGHT_MAX > eventsPerRound) {
+                request();
             }
         }
     }
 
     private boolean hasRoom() {
-        return underWay == 0 || (underWay < UNDER_WAY_MAX && bytesUnderWay < ASKED_BYTES_MAX);
+        return roundsInFlight == 0 || (roundsInFlight < ROUNDS_IN_FLIGHT_MAX && bytesInFlight < ROUND_BYTES_MAX);
     }
 
-    private void ask() {
+    private void request() {
         if (++rounds > ROUNDS_MAX) {
             throw new BackupException(
                     "Znodes are created and deleted faster than they can be read, so no consistent zxid was"
                             + " found. Run the backup closer to the servers, or under lower write load.");
         }
-        Set<String> asking = new LinkedHashSet<>();
-        long bytes = add(changed.unread(), asked, 0, asking);
-        long all = add(changed.busy(), Set.of(), bytes, asking);
-        asked.addAll(asking);
+        Set<String> selected = new LinkedHashSet<>();
+        long bytes = add(changed.unread(), requested, 0, selected);
+        long all = add(changed.busy(), Set.of(), bytes, selected);
+        requested.addAll(selected);
         // If nothing has changed, read the top just to get a zxid.
-        List<String> paths = asking.isEmpty() ? List.of(top) : List.copyOf(asking);
+        List<String> paths = selected.isEmpty() ? List.of(top) : List.copyOf(selected);
         Map<String, AccessList> lists = new HashMap<>();
         for (String path : paths) {
             Entry entry = changed.find(path);
@@ -123,64 +119,65 @@ final class ConsistentCutFinder {
         }
         long eventsBefore = events;
         eventsAtLastRound = events;
-        underWay++;
-        bytesUnderWay += all;
-        source.together(paths, answer -> {
-            underWay--;
-            bytesUnderWay -= all;
+        roundsInFlight++;
+        bytesInFlight += all;
+        source.multiRead(paths, response -> {
+            roundsInFlight--;
+            bytesInFlight -= all;
             if (searching) {
                 eventsPerRound = events - eventsBefore;
-                answered(new Round(paths, lists, Objects.requireNonNull(answer, "the multi-read response is missing")));
+                answered(new Round(
+                        paths, lists, Objects.requireNonNull(response, "the multi-read response is missing")));
             }
         });
     }
 
     /** Adds the paths that are not excluded until the round is full, and returns its estimated data size. */
-    private long add(Collection<String> paths, Set<String> without, long bytes, Set<String> asking) {
+    private long add(Collection<String> paths, Set<String> without, long bytes, Set<String> selected) {
         long sum = bytes;
-        long pathChars = asking.stream().mapToLong(String::length).sum();
+        long pathChars = selected.stream().mapToLong(String::length).sum();
         for (String path : paths) {
-            if (!without.contains(path) && !asking.contains(path)) {
+            if (!without.contains(path) && !selected.contains(path)) {
                 Entry entry = changed.find(path);
                 long more = entry == null ? 0 : entry.likelyBytes();
                 pathChars += path.length();
-                boolean tooLong = sum + more > ASKED_BYTES_MAX || pathChars > BackupSource.TOGETHER_PATH_CHARS_MAX;
-                if (asking.size() >= ASKED_MAX || (tooLong && !asking.isEmpty())) {
+                boolean tooLong = sum + more > ROUND_BYTES_MAX || pathChars > BackupSource.MULTI_READ_PATH_CHARS_MAX;
+                if (selected.size() >= ROUND_ZNODES_MAX || (tooLong && !selected.isEmpty())) {
                     return sum;
                 }
                 sum += more;
-                asking.add(path);
+                selected.add(path);
             }
         }
         return sum;
     }
 
     private void answered(Round round) {
-        for (int i = 0; i < round.asked().size(); i++) {
-            String path = round.asked().get(i);
-            asked.remove(path);
+        for (int i = 0; i < round.requested().size(); i++) {
+            String path = round.requested().get(i);
+            requested.remove(path);
             take(path, round, round.data(i));
         }
-        List<ConsistentCut> moments = changed.moments();
-        moments.removeIf(ConsistentCut::isLost);
-        if (changed.unread().size() <= ASKED_MAX) {
-            if (moments.size() == MOMENTS_MAX) {
-                moments.remove(0);
+        List<ConsistentCut> candidates = changed.candidates();
+        candidates.removeIf(ConsistentCut::isLost);
+        if (changed.unread().size() <= ROUND_ZNODES_MAX) {
+            if (candidates.size() == CANDIDATES_MAX) {
+                candidates.remove(0);
             }
-            moments.add(new ConsistentCut(changed, round.answer().zxid()));
+            candidates.add(new ConsistentCut(changed, round.response().zxid()));
         }
-        for (ConsistentCut moment : moments) {
-            if (moment.isWhole()) {
+        for (ConsistentCut cut : candidates) {
+            if (cut.isWhole()) {
                 searching = false;
-                asked.clear();
-                moments.clear();
-                changed.standStill();
-                found.accept(moment);
+                requested.clear();
+                candidates.clear();
+                changed.pause();
+                found.accept(cut);
                 return;
             }
         }
-        if (underWay == 0 || (changed.unread().size() - asked.size() > ASKED_MAX && hasRoom())) {
-            ask();
+        if (roundsInFlight == 0 || (changed.unread().size() - requested.size() > ROUND_ZNODES_MAX && hasRoom())) {
+            request();
         }
     }
 
@@ -190,12 +187,12 @@ final class ConsistentCutFinder {
             return;
         }
         if (data == null || EphemeralOwner.isSession(data.stat().ephemeralOwner())) {
-            for (ConsistentCut moment : changed.moments()) {
-                if (moment.misses(path)) {
-                    if (data == null || data.stat().czxid() > moment.zxid()) {
-                        moment.lose();
+            for (ConsistentCut cut : changed.candidates()) {
+                if (cut.misses(path)) {
+                    if (data == null || data.stat().czxid() > cut.zxid()) {
+                        cut.lose();
                     } else {
-                        moment.found(path, Known.ABSENT);
+                        cut.found(path, ZnodeState.ABSENT);
                     }
                 }
             }
@@ -208,22 +205,20 @@ final class ConsistentCutFinder {
         List<Acl> known = entry.acl(data.stat());
         List<Acl> acl = known == null ? round.acl(path, data.stat()) : known;
         if (acl == null) {
-            changed.doubt(path);
+            changed.markStale(path);
             return;
         }
         ZnodeRead reading = ZnodeRead.of(path, data, acl);
-        long offset = readings.addLater(reading);
+        long offset = spool.addLater(reading);
         // ACL changes trigger no event, so a newly read ACL is valid for earlier
         // zxids only if it has never changed.
         boolean aclIsOld = known != null || data.stat().aversion() == 0;
-        for (ConsistentCut moment : changed.moments()) {
-            if (moment.misses(path)) {
-                if (aclIsOld
-                        && data.stat().czxid() <= moment.zxid()
-                        && data.stat().mzxid() <= moment.zxid()) {
-                    moment.found(path, new Known(State.PRESENT, offset));
+        for (ConsistentCut cut : changed.candidates()) {
+            if (cut.misses(path)) {
+                if (aclIsOld && data.stat().czxid() <= cut.zxid() && data.stat().mzxid() <= cut.zxid()) {
+                    cut.found(path, new ZnodeState(State.PRESENT, offset));
                 } else {
-                    moment.lose();
+                    cut.lose();
                 }
             }
         }
@@ -231,10 +226,10 @@ final class ConsistentCutFinder {
     }
 
     /** The paths of one round and its responses. */
-    private record Round(List<String> asked, Map<String, AccessList> lists, DataTogether answer) {
+    private record Round(List<String> requested, Map<String, AccessList> lists, DataTogether response) {
         @Nullable
         Data data(int index) {
-            DataTogether.Part part = answer.parts().get(index);
+            DataTogether.Part part = response.parts().get(index);
             return part.error() == ErrorCode.OK ? part.data() : null;
         }
 

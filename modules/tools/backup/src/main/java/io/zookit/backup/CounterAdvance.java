@@ -44,7 +44,7 @@ final class CounterAdvance {
     }
 
     private final RestoreTarget target;
-    private final Transactions transactions;
+    private final TransactionBatcher transactions;
     private final String temporaryName = "zookit-restore-" + UUID.randomUUID();
     private final ZnodeTally behind = new ZnodeTally();
     private final Set<String> reported = new HashSet<>();
@@ -53,7 +53,7 @@ final class CounterAdvance {
     /**
      * @param budget the total number of children that may be created and deleted
      */
-    CounterAdvance(RestoreTarget target, Transactions transactions, long budget) {
+    CounterAdvance(RestoreTarget target, TransactionBatcher transactions, long budget) {
         this.target = target;
         this.transactions = transactions;
         this.budget = budget;

@@ -50,7 +50,7 @@ final class EpochAdvance {
                     return warning("with --path, an ensemble that holds other data needs an explicit --epoch-margin");
                 }
             }
-            if (!Extensions.areSupported(probed)) {
+            if (!RestoreExtensionProbe.areSupported(probed)) {
                 return warning(UNSUPPORTED);
             }
         } catch (ClientException failure) {
@@ -96,7 +96,7 @@ final class EpochAdvance {
 
     private static DataTogether probe(Client client) {
         Client.await(client.sync(ZnodePath.ROOT));
-        return Client.await(client.getTogether(Extensions.probe()));
+        return Client.await(client.getTogether(RestoreExtensionProbe.probe()));
     }
 
     private static boolean isEmpty(Client client) {

@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
  * by the pending requests and the child names of a few znodes.
  */
 final class InitialScan {
-    private static final int QUESTIONS_MAX = 1_000;
+    private static final int REQUESTS_MAX = 1_000;
     private static final long DATA_BYTES_MAX = 16 * 1024 * 1024;
     /** The number of znodes read in one multiRead; individual requests would take several times as long. */
-    private static final int TOGETHER_MAX = 100;
+    private static final int MULTI_READ_ZNODES_MAX = 100;
 
-    private static final long TOGETHER_BYTES_MAX = 1024 * 1024;
+    private static final long MULTI_READ_BYTES_MAX = 1024 * 1024;
     /** The number of pending getChildren requests. */
     private static final int LISTS_MAX = 50;
     /** No more znodes are read while this many wait to be listed. */
     private static final int PARENTS_MAX = 1_000;
 
     /** Receives the results. */
-    interface Found {
+    interface Listener {
         void znode(ZnodeRead reading);
 
         /** The znode no longer exists, or is ephemeral. */
-        void nothing(String path);
+        void absent(String path);
 
         void end();
     }
@@ -67,19 +67,19 @@ final class InitialScan {
     private record Parent(Link link, int children) {}
 
     /** A znode whose ACL and data length are known. */
-    private record Sized(Link link, String path, AccessList list) {}
+    private record SizedZnode(Link link, String path, AccessList list) {}
 
     private final BackupSource source;
-    private final Set<String> leftOut;
-    private final Found found;
+    private final Set<String> excluded;
+    private final Listener found;
 
     private final Deque<Names> names = new ArrayDeque<>();
     private final Deque<Parent> parents = new ArrayDeque<>();
     private final Deque<Link> again = new ArrayDeque<>();
     /** Znodes whose data has yet to be read. */
-    private final Deque<Sized> waiting = new ArrayDeque<>();
+    private final Deque<SizedZnode> waiting = new ArrayDeque<>();
 
-    private int questions;
+    private int pendingRequests;
     private int accessLists;
     private int lists;
     private long dataBytes;
@@ -87,37 +87,37 @@ final class InitialScan {
     private long pathChars;
 
     /**
-     * @param leftOut the roots of subtrees to skip
+     * @param excluded the roots of subtrees to skip
      */
-    InitialScan(BackupSource source, Set<String> leftOut, Found found) {
+    InitialScan(BackupSource source, Set<String> excluded, Listener found) {
         this.source = source;
-        this.leftOut = leftOut;
+        this.excluded = excluded;
         this.found = found;
     }
 
     void begin(String top) {
         again.add(new Link(null, top));
-        goOn();
+        advance();
     }
 
-    private void goOn() {
+    private void advance() {
         while (dataBytes < DATA_BYTES_MAX
-                && (waiting.size() >= TOGETHER_MAX || (accessLists == 0 && !waiting.isEmpty()))) {
-            askData();
+                && (waiting.size() >= MULTI_READ_ZNODES_MAX || (accessLists == 0 && !waiting.isEmpty()))) {
+            requestData();
         }
-        while (questions < QUESTIONS_MAX
-                && waiting.size() < TOGETHER_MAX
+        while (pendingRequests < REQUESTS_MAX
+                && waiting.size() < MULTI_READ_ZNODES_MAX
                 && pathChars < BackupSource.PENDING_PATH_CHARS_MAX) {
             Link link = next();
             if (link != null) {
-                askAccessList(link);
+                requestAcl(link);
             } else if (!parents.isEmpty() && lists < LISTS_MAX) {
-                askChildren(parents.pop());
+                requestChildren(parents.pop());
             } else {
                 break;
             }
         }
-        if (questions == 0) {
+        if (pendingRequests == 0) {
             found.end();
         }
     }
@@ -142,58 +142,60 @@ final class InitialScan {
     }
 
     /** The ACL is read first, because its stat provides the data length. */
-    private void askAccessList(Link link) {
+    private void requestAcl(Link link) {
         String path = link.path();
-        if (link.parent != null && leftOut.contains(path)) {
+        if (link.parent != null && excluded.contains(path)) {
             return;
         }
         pathChars += path.length();
-        questions++;
+        pendingRequests++;
         accessLists++;
         source.accessList(path, list -> {
-            questions--;
+            pendingRequests--;
             accessLists--;
             if (list == null || EphemeralOwner.isSession(list.stat().ephemeralOwner())) {
                 pathChars -= path.length();
-                found.nothing(path);
+                found.absent(path);
             } else {
-                waiting.add(new Sized(link, path, list));
+                waiting.add(new SizedZnode(link, path, list));
             }
-            goOn();
+            advance();
         });
     }
 
-    private void askData() {
-        List<Sized> asked = new ArrayList<>();
+    private void requestData() {
+        List<SizedZnode> requested = new ArrayList<>();
         long bytes = 0;
         long chars = 0;
-        while (!waiting.isEmpty() && asked.size() < TOGETHER_MAX && bytes < TOGETHER_BYTES_MAX) {
+        while (!waiting.isEmpty() && requested.size() < MULTI_READ_ZNODES_MAX && bytes < MULTI_READ_BYTES_MAX) {
             chars += waiting.element().path().length();
-            if (chars > BackupSource.TOGETHER_PATH_CHARS_MAX && !asked.isEmpty()) {
+            if (chars > BackupSource.MULTI_READ_PATH_CHARS_MAX && !requested.isEmpty()) {
                 break;
             }
-            Sized next = waiting.remove();
+            SizedZnode next = waiting.remove();
             bytes += next.list().stat().dataLength();
-            asked.add(next);
+            requested.add(next);
         }
         long sum = bytes;
-        questions++;
+        pendingRequests++;
         dataBytes += sum;
-        source.together(asked.stream().map(Sized::path).toList(), answer -> {
-            questions--;
+        source.multiRead(requested.stream().map(SizedZnode::path).toList(), response -> {
+            pendingRequests--;
             dataBytes -= sum;
-            for (int i = 0; i < asked.size(); i++) {
-                take(asked.get(i), answer == null ? null : answer.parts().get(i).data());
+            for (int i = 0; i < requested.size(); i++) {
+                take(
+                        requested.get(i),
+                        response == null ? null : response.parts().get(i).data());
             }
-            goOn();
+            advance();
         });
     }
 
-    private void take(Sized sized, @Nullable Data data) {
+    private void take(SizedZnode sized, @Nullable Data data) {
         String path = sized.path();
         pathChars -= path.length();
         if (data == null) {
-            found.nothing(path);
+            found.absent(path);
             return;
         }
         Stat before = sized.list().stat();
@@ -209,14 +211,14 @@ final class InitialScan {
         }
     }
 
-    private void askChildren(Parent parent) {
+    private void requestChildren(Parent parent) {
         Link link = parent.link();
         String path = link.path();
         pathChars += path.length();
-        questions++;
+        pendingRequests++;
         lists++;
         source.children(path, parent.children(), children -> {
-            questions--;
+            pendingRequests--;
             lists--;
             pathChars -= path.length();
             if (children != null) {
@@ -224,7 +226,7 @@ final class InitialScan {
                 // event reports that.
                 names.push(new Names(link, children.withoutEphemerals()));
             }
-            goOn();
+            advance();
         });
     }
 }

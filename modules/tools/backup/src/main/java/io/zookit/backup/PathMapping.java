@@ -45,7 +45,7 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     /** Returns the target path of a znode, or {@code null} if it is not restored. */
     @Nullable
     String of(String path) {
-        return !isWithin(path, only) || isServersOwn(path) ? null : moved(path);
+        return !isWithin(path, only) || isSystemPath(path) ? null : moved(path);
     }
 
     /** Returns the target path of an ancestor of the restored subtree, or {@code null} for any other znode. */
@@ -78,7 +78,7 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     }
 
     /** The built-in znodes exist on every server, and their descendants matter only for quotas. */
-    private boolean isServersOwn(String path) {
+    private boolean isSystemPath(String path) {
         boolean inner = path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(INNER);
         return whole && inner && (!withQuotas || ZnodePath.isReserved(path) || SavedQuotas.isOfRoot(path));
     }

@@ -78,7 +78,7 @@ public final class Restore {
         private final RestoreOptions options;
         private final PathMapping placement;
         private final RestoreTarget target;
-        private final Transactions transactions;
+        private final TransactionBatcher transactions;
         /** False if the chroot has yet to be created. */
         private final boolean rootExists;
         /** Whether the restored subtree has no children at the target. */
@@ -98,7 +98,7 @@ public final class Restore {
             this.options = options;
             this.placement = placement;
             this.target = target;
-            this.transactions = new Transactions(target.client());
+            this.transactions = new TransactionBatcher(target.client());
             this.rootExists = target.stat(ZnodePath.ROOT) != null;
             this.empty = isEmpty(placement.first());
         }

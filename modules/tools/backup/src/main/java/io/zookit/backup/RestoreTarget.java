@@ -49,7 +49,8 @@ final class RestoreTarget implements AutoCloseable {
     boolean hasExtensions() {
         if (extensions == null) {
             try {
-                extensions = Extensions.areSupported(Client.await(rootClient.getTogether(Extensions.probe())));
+                extensions = RestoreExtensionProbe.areSupported(
+                        Client.await(rootClient.getTogether(RestoreExtensionProbe.probe())));
             } catch (ClientException failure) {
                 if (failure.code() != ErrorCode.UNIMPLEMENTED) {
                     throw failure;

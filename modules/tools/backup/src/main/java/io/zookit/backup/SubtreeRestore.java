@@ -123,7 +123,7 @@ public final class SubtreeRestore implements AutoCloseable {
         private final Set<String> childless = new HashSet<>();
 
         private final List<String> withChildren = new ArrayList<>();
-        private final Transactions transactions = new Transactions(target.client(), ADVICE);
+        private final TransactionBatcher transactions = new TransactionBatcher(target.client(), ADVICE);
         private final VersionAdvance versions;
         private final ZnodeTally withoutTtl = new ZnodeTally();
         private final ZnodeTally skipped = new ZnodeTally();
@@ -146,7 +146,7 @@ public final class SubtreeRestore implements AutoCloseable {
             if (mode != Mode.CREATE_MISSING) {
                 Set<String> wanted = new HashSet<>();
                 znodes.forEach(znode -> wanted.add(znode.path()));
-                NewerZnodes newer = new NewerZnodes(target, wanted);
+                ExtraZnodeFinder newer = new ExtraZnodeFinder(target, wanted);
                 withChildren.forEach(newer::findBelow);
                 newer.forEachChildFirst((path, deletable) -> newer(path, deletable && mode == Mode.MIRROR));
                 transactions.finish();
@@ -255,7 +255,7 @@ public final class SubtreeRestore implements AutoCloseable {
 
         /** Returns false if the batch must be compared again. */
         private boolean write(List<Step> decided, boolean lastAttempt) {
-            Transactions batch = new Transactions(target.client(), ADVICE);
+            TransactionBatcher batch = new TransactionBatcher(target.client(), ADVICE);
             List<MappedZnode> created = new ArrayList<>();
             List<Change.Create> newAcls = new ArrayList<>();
             try {

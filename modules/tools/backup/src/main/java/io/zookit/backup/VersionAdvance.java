@@ -12,12 +12,12 @@ final class VersionAdvance {
     private static final String MAY_REPEAT = "Numbers that clients derive from these versions may repeat.";
 
     private final RestoreTarget target;
-    private final Transactions transactions;
+    private final TransactionBatcher transactions;
     private final int margin;
     private final ZnodeTally notRaised = new ZnodeTally();
     private final ZnodeTally withoutMargin = new ZnodeTally();
 
-    VersionAdvance(RestoreTarget target, Transactions transactions, int margin) {
+    VersionAdvance(RestoreTarget target, TransactionBatcher transactions, int margin) {
         this.target = target;
         this.transactions = transactions;
         this.margin = margin;
@@ -64,7 +64,7 @@ final class VersionAdvance {
 
     /** This request is slightly longer than the setData that stored the data, so data near the size limit follows separately. */
     private static boolean isLarge(MappedZnode placed) {
-        return placed.znode().dataBytes() + placed.path().length() > Transactions.ALONE_BYTES;
+        return placed.znode().dataBytes() + placed.path().length() > TransactionBatcher.UNBATCHED_BYTES;
     }
 
     List<String> warnings() {

@@ -99,9 +99,9 @@ final class ZnodeSpool implements AutoCloseable {
     }
 
     /** Opens the completed initial scan. */
-    First first() {
+    ScanCursor first() {
         try {
-            return new First(new DataInputStream(new BufferedInputStream(
+            return new ScanCursor(new DataInputStream(new BufferedInputStream(
                     new InflaterInputStream(new BufferedInputStream(Files.newInputStream(firstFile), BUFFER_BYTES)),
                     BUFFER_BYTES)));
         } catch (IOException e) {
@@ -121,7 +121,7 @@ final class ZnodeSpool implements AutoCloseable {
     }
 
     /** A cursor over the initial scan. */
-    record First(DataInputStream file) implements AutoCloseable {
+    record ScanCursor(DataInputStream file) implements AutoCloseable {
         /** Returns the next znode, or {@code null} after the last. */
         @Nullable
         ZnodeRead next() {

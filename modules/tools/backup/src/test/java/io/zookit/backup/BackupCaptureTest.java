@@ -61,14 +61,14 @@ class BackupCaptureTest {
         AtomicReference<BackupSummary> taken = new AtomicReference<>();
         AtomicReference<BackupCapture> capture = new AtomicReference<>();
         BusyServer server = new BusyServer(random, event -> capture.get().event(event));
-        try (ZnodeSpool readings = new ZnodeSpool(file)) {
+        try (ZnodeSpool spool = new ZnodeSpool(file)) {
             capture.set(new BackupCapture(
                     server,
                     "/",
                     Set.of(),
-                    readings,
+                    spool,
                     zxid -> new BackupWriter(file, new Header(zxid, 0, "test", "/")),
-                    new Unheard(),
+                    new SilentProgress(),
                     taken::set));
             capture.get().begin();
             for (int step = 0; taken.get() == null; step++) {
@@ -103,7 +103,7 @@ class BackupCaptureTest {
     }
 
     /** Hears nothing. */
-    private static final class Unheard implements BackupProgress {
+    private static final class SilentProgress implements BackupProgress {
         @Override
         public void read(long znodes) {}
 

@@ -50,7 +50,7 @@ final class BusyServer implements BackupSource {
     private final Consumer<WatchEvent> watcher;
     private final Map<Long, Map<String, String>> history = new HashMap<>();
     private final TreeMap<String, Node> nodes = new TreeMap<>();
-    private final Deque<Runnable> questions = new ArrayDeque<>();
+    private final Deque<Runnable> pendingRequests = new ArrayDeque<>();
     private final Deque<Runnable> deliveries = new ArrayDeque<>();
     private long zxid = 1;
     private int created;
@@ -70,8 +70,8 @@ final class BusyServer implements BackupSource {
     void step(int writesInTen) {
         if (random.nextInt(10) < writesInTen) {
             transaction();
-        } else if (!questions.isEmpty() && (deliveries.isEmpty() || random.nextBoolean())) {
-            questions.remove().run();
+        } else if (!pendingRequests.isEmpty() && (deliveries.isEmpty() || random.nextBoolean())) {
+            pendingRequests.remove().run();
         } else if (!deliveries.isEmpty()) {
             deliveries.remove().run();
         }
@@ -230,8 +230,8 @@ final class BusyServer implements BackupSource {
     }
 
     /** Answers later, with the state of then; the answer arrives later still. */
-    private <T> void ask(String path, java.util.function.Function<Node, T> reading, Answer<T> answer) {
-        questions.add(() -> {
+    private <T> void request(String path, java.util.function.Function<Node, T> reading, Callback<T> answer) {
+        pendingRequests.add(() -> {
             Node node = nodes.get(path);
             T value = node == null ? null : reading.apply(node);
             deliveries.add(() -> answer.take(value));
@@ -239,21 +239,21 @@ final class BusyServer implements BackupSource {
     }
 
     @Override
-    public void accessList(String path, Answer<AccessList> answer) {
+    public void accessList(String path, Callback<AccessList> answer) {
         if (path.equals(SECRET)) {
             deliveries.add(() -> {
                 throw new BackupException(path);
             });
             return;
         }
-        ask(path, node -> new AccessList(node.acl(), stat(path, node)), answer);
+        request(path, node -> new AccessList(node.acl(), stat(path, node)), answer);
     }
 
     @Override
-    public void children(String path, int expected, Answer<Listing> answer) {
+    public void children(String path, int expected, Callback<Listing> answer) {
         // Like the client's fallback, a list may be delivered after later responses and events.
         boolean late = random.nextInt(4) == 0;
-        ask(path, node -> listing(path), late ? listing -> deliveries.add(() -> answer.take(listing)) : answer);
+        request(path, node -> listing(path), late ? listing -> deliveries.add(() -> answer.take(listing)) : answer);
     }
 
     /** Half of the lists have stats, unless a child is unreadable. */
@@ -270,13 +270,13 @@ final class BusyServer implements BackupSource {
     }
 
     @Override
-    public void stat(String path, Answer<Stat> answer) {
-        ask(path, node -> stat(path, node), answer);
+    public void stat(String path, Callback<Stat> answer) {
+        request(path, node -> stat(path, node), answer);
     }
 
     @Override
-    public void together(List<String> paths, Answer<DataTogether> answer) {
-        questions.add(() -> {
+    public void multiRead(List<String> paths, Callback<DataTogether> answer) {
+        pendingRequests.add(() -> {
             List<DataTogether.Part> parts = new ArrayList<>();
             for (String path : paths) {
                 Node node = nodes.get(path);
@@ -285,8 +285,8 @@ final class BusyServer implements BackupSource {
                                 ? new DataTogether.Part(ErrorCode.NO_NODE, null)
                                 : new DataTogether.Part(ErrorCode.OK, new Data(bytes(node), stat(path, node))));
             }
-            DataTogether together = new DataTogether(zxid, parts);
-            deliveries.add(() -> answer.take(together));
+            DataTogether batch = new DataTogether(zxid, parts);
+            deliveries.add(() -> answer.take(batch));
         });
     }
 }

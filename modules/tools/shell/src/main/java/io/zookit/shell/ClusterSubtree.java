@@ -47,7 +47,7 @@ final class ClusterSubtree implements Subtree {
         this.top = top;
     }
 
-    static ClusterSubtree here(Shell shell, String path) {
+    static ClusterSubtree local(Shell shell, String path) {
         String servers = shell.servers();
         int slash = servers.indexOf('/');
         String chroot = slash < 0 ? "" : servers.substring(slash).strip();
@@ -65,7 +65,7 @@ final class ClusterSubtree implements Subtree {
     /**
      * @param name {@code host:port/path}
      */
-    static ClusterSubtree elsewhere(Shell shell, String name) {
+    static ClusterSubtree remote(Shell shell, String name) {
         int slash = name.indexOf('/');
         String path = slash < 0 ? ZnodePath.ROOT : name.substring(slash);
         String problem = ErrorMessages.problem(path);
@@ -121,14 +121,14 @@ final class ClusterSubtree implements Subtree {
         if (acl.stream()
                 .anyMatch(each ->
                         each.id().scheme().equals("digest") && each.id().id().endsWith(":x"))) {
-            throw CommandException.failed("The server hides passwords in the ACL of " + entry.place()
+            throw CommandException.failed("The server hides passwords in the ACL of " + entry.relativePath()
                     + ": use addauth with a user who has the permission ADMIN, or --no-acl.");
         }
-        send(entry, client.create(path(entry.place()), entry.data(), CreateMode.PERSISTENT, acl, 0));
+        send(entry, client.create(path(entry.relativePath()), entry.data(), CreateMode.PERSISTENT, acl, 0));
     }
 
     void change(Entry entry, boolean withAcl) {
-        String path = path(entry.place());
+        String path = path(entry.relativePath());
         if (path.endsWith(QUOTA_USAGE) && absolute(path).startsWith(ZnodePath.QUOTA + "/")) {
             // The source's usage does not apply here. Servers recount it when this znode is created.
             List<Acl> acl = withAcl
@@ -145,31 +145,31 @@ final class ClusterSubtree implements Subtree {
     }
 
     /**
-     * @param places with children above their parents
+     * @param relativePaths with children above their parents
      */
-    void delete(PathStack places) {
+    void delete(PathStack relativePaths) {
         finish();
-        while (!places.isEmpty()) {
+        while (!relativePaths.isEmpty()) {
             Deque<String> paths = new ArrayDeque<>();
             long chars = 0;
-            while (!places.isEmpty() && chars < PENDING_BYTES_MAX) {
-                paths.add(path(places.pop()));
+            while (!relativePaths.isEmpty() && chars < PENDING_BYTES_MAX) {
+                paths.add(path(relativePaths.pop()));
                 chars += paths.getLast().length();
             }
             WriteCommands.delete(client, paths, PENDING_MAX);
         }
     }
 
-    String path(String place) {
-        if (place.isEmpty()) {
+    String path(String relativePath) {
+        if (relativePath.isEmpty()) {
             return top;
         }
-        return top.equals(ZnodePath.ROOT) ? place : top + place;
+        return top.equals(ZnodePath.ROOT) ? relativePath : top + relativePath;
     }
 
     private void send(Entry entry, CompletableFuture<?> response) {
         byte[] data = entry.data();
-        int bytes = top.length() + entry.place().length() + (data == null ? 0 : data.length);
+        int bytes = top.length() + entry.relativePath().length() + (data == null ? 0 : data.length);
         pending.add(new Pending(response, bytes));
         pendingBytes += bytes;
         while (pending.size() > PENDING_MAX || pendingBytes > PENDING_BYTES_MAX) {
@@ -229,11 +229,11 @@ final class ClusterSubtree implements Subtree {
                         && (node.path().equals(ZnodePath.ZOOKEEPER)
                                 || node.path().startsWith(ZnodePath.ZOOKEEPER + "/"));
                 if (!servers && node.stat() != null && !TextFormats.isEphemeral(node.stat())) {
-                    String place = top.equals(ZnodePath.ROOT)
+                    String relativePath = top.equals(ZnodePath.ROOT)
                             ? node.path()
                             : node.path().substring(top.length());
                     next = new Entry(
-                            place.equals(ZnodePath.ROOT) ? "" : place,
+                            relativePath.equals(ZnodePath.ROOT) ? "" : relativePath,
                             node.data(),
                             node.acl(),
                             SequenceNumbers.counter(node.stat()));

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * A shell command whose arguments follow the syntax of Apache ZooKeeper's CLI. All of Apache's commands and those in
- * {@link SessionCommands#OWN} are of this type. The other commands extend {@link MoreCommand} and are parsed by
+ * {@link SessionCommands#OWN} are of this type. The other commands extend {@link ExtendedCommand} and are parsed by
  * picocli.
  *
  * @param name the command name

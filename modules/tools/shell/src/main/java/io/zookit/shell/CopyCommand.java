@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-import io.zookit.shell.Comparison.Kind;
+import io.zookit.shell.SubtreeComparison.Kind;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +18,7 @@ final class CopyCommand extends TransferCommand {
             return;
         }
         ClusterSubtree cluster = (ClusterSubtree) to;
-        checkApart(from, cluster);
+        checkNoOverlap(from, cluster);
         checkSource(from);
         Map<Kind, Integer> counts = count(from, to);
         if (counts.getOrDefault(Kind.CHANGE, 0) > 0 && !replaces) {

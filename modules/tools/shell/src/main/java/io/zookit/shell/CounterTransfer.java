@@ -44,14 +44,14 @@ final class CounterTransfer {
     }
 
     /** A znode whose children have all been copied. */
-    private record Complete(String path, Counter counter) {}
+    private record CopiedParent(String path, Counter counter) {}
 
-    private record Attempt(Complete znode, int current, CompletableFuture<?> response) {}
+    private record Attempt(CopiedParent znode, int current, CompletableFuture<?> response) {}
 
     private final ClusterSubtree target;
     private final String temporaryName = "zookit-copy-" + UUID.randomUUID();
     private final Deque<Counter> ancestors = new ArrayDeque<>();
-    private final List<Complete> batch = new ArrayList<>();
+    private final List<CopiedParent> batch = new ArrayList<>();
     private String lastPath = ZnodePath.ROOT;
     private int batchChars;
     private int budget = BUDGET;
@@ -64,7 +64,7 @@ final class CounterTransfer {
 
     /** Takes the next znode of the source, in depth-first order. The writes for all earlier ones must have been sent. */
     void add(Subtree.Entry entry) {
-        String path = target.path(entry.place());
+        String path = target.path(entry.relativePath());
         while (!ancestors.isEmpty() && !isAncestor(ancestors.element(), path)) {
             complete(ancestors.pop());
         }
@@ -88,7 +88,7 @@ final class CounterTransfer {
 
     private void complete(Counter counter) {
         if (counter.wanted() > 0) {
-            batch.add(new Complete(lastPath.substring(0, counter.pathLength), counter));
+            batch.add(new CopiedParent(lastPath.substring(0, counter.pathLength), counter));
             batchChars += counter.pathLength;
             if (batch.size() >= BATCH_MAX || batchChars >= BATCH_CHARS_MAX) {
                 raiseBatch();
@@ -122,7 +122,7 @@ final class CounterTransfer {
                 .toList();
         List<Attempt> attempts = new ArrayList<>();
         for (int i = 0; i < batch.size(); i++) {
-            Complete znode = batch.get(i);
+            CopiedParent znode = batch.get(i);
             Stat stat = ClusterSubtree.awaitStat(stats.get(i));
             if (stat != null && SequenceNumbers.counter(stat) < znode.counter().wanted()) {
                 attempts.add(new Attempt(znode, SequenceNumbers.counter(stat), set(znode)));
@@ -137,7 +137,7 @@ final class CounterTransfer {
         batchChars = 0;
     }
 
-    private CompletableFuture<?> set(Complete znode) {
+    private CompletableFuture<?> set(CopiedParent znode) {
         String child = target.absolute(ZnodePath.child(znode.path(), temporaryName));
         byte[] counter = ByteBuffer.allocate(Integer.BYTES)
                 .putInt(znode.counter().wanted())

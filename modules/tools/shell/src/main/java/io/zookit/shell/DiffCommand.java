@@ -18,11 +18,11 @@ final class DiffCommand extends TransferCommand {
         AtomicBoolean differs = new AtomicBoolean();
         compare(from, to, (kind, entry) -> {
             differs.set(true);
-            String place = entry.place().isEmpty() ? "/" : entry.place();
+            String relativePath = entry.relativePath().isEmpty() ? "/" : entry.relativePath();
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("difference", kind.toString().toLowerCase(Locale.ROOT));
-            fields.put("path", place);
-            shell.out().println(json ? Json.text(fields) : kind.sign + " " + place);
+            fields.put("path", relativePath);
+            shell.out().println(json ? Json.text(fields) : kind.sign + " " + relativePath);
         });
         if (differs.get()) {
             throw CommandException.failed("");

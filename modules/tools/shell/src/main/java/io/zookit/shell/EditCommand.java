@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Opens the data of a znode in the editor set by VISUAL or EDITOR, and saves it unless another client"
                         + " has modified the znode.")
-final class EditCommand extends MoreCommand {
+final class EditCommand extends ExtendedCommand {
     @Parameters(paramLabel = "path", description = "The znode.")
     String path = "";
 

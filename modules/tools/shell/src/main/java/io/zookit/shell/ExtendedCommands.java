@@ -12,11 +12,11 @@ import picocli.CommandLine.ParameterException;
 final class ExtendedCommands {
     private ExtendedCommands() {}
 
-    static MoreCommand make(String name) {
+    static ExtendedCommand make(String name) {
         return switch (name) {
             case "cp" -> new CopyCommand();
             case "diff" -> new DiffCommand();
-            case "du" -> new SizesCommand();
+            case "du" -> new DiskUsageCommand();
             case "edit" -> new EditCommand();
             case "find" -> new FindCommand();
             case "grep" -> new GrepCommand();
@@ -29,7 +29,7 @@ final class ExtendedCommands {
 
     /** Executes one of {@link Shell#MORE}. */
     static void run(Shell shell, String name, List<String> words) {
-        MoreCommand command = make(name);
+        ExtendedCommand command = make(name);
         // An argument that starts with @ is a pattern or a name, not a file of arguments.
         CommandLine line = new CommandLine(command).setExpandAtFiles(false);
         try {

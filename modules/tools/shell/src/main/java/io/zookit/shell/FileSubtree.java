@@ -100,7 +100,7 @@ final class FileSubtree implements Subtree {
 
     private static String line(Entry entry, boolean withAcl) {
         return SubtreeFormat.format(new SubtreeFormat.Entry(
-                entry.place(), entry.data(), withAcl ? entry.acl() : Acl.OPEN_UNSAFE, entry.counter()));
+                entry.relativePath(), entry.data(), withAcl ? entry.acl() : Acl.OPEN_UNSAFE, entry.counter()));
     }
 
     @Override

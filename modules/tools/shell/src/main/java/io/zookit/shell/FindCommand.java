@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code find} command, which selects znodes by name and stat. */
 @Command(name = "find", description = "Finds znodes by name, type or size.")
-final class FindCommand extends MoreCommand {
+final class FindCommand extends ExtendedCommand {
     @Parameters(arity = "0..1", paramLabel = "path", description = "The root of the subtree.")
     String path = "";
 
@@ -33,18 +33,18 @@ final class FindCommand extends MoreCommand {
     @Override
     void run(Shell shell) {
         SubtreeWalk walk = SubtreeWalk.over(
-                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.NONE);
+                shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             boolean named = name == null || matches(name, node.name());
-            if (named && hasFacts(node.stat())) {
+            if (named && matchesStat(node.stat())) {
                 shell.out().println(json ? Json.text(node.path()) : node.path());
             }
-            unreadable(shell, node);
+            printError(shell, node);
         }
     }
 
-    private boolean hasFacts(@Nullable Stat stat) {
+    private boolean matchesStat(@Nullable Stat stat) {
         if (stat == null) {
             return !ephemeral && larger < 0;
         }

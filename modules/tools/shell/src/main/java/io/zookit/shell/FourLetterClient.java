@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Sends a four-letter command to a server. No session is needed. */
 public final class FourLetterClient {
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     private FourLetterClient() {}
 
@@ -45,8 +45,8 @@ public final class FourLetterClient {
     private static Socket connected(String host, int port) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(new InetSocketAddress(host, port), PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
             return socket;
         } catch (IOException refused) {
             socket.close();

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code grep} command, which searches the data of znodes. */
 @Command(name = "grep", description = "Searches the data of znodes, line by line.")
-final class GrepCommand extends MoreCommand {
+final class GrepCommand extends ExtendedCommand {
     @Parameters(index = "0", paramLabel = "pattern", description = "A regular expression.")
     String pattern = "";
 
@@ -32,7 +32,7 @@ final class GrepCommand extends MoreCommand {
         Pattern wanted = compiled();
         boolean found = false;
         SubtreeWalk walk = SubtreeWalk.over(
-                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.DATA);
+                shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.DATA);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             String text = node.data() == null ? null : Json.readable(node.data());
@@ -41,7 +41,7 @@ final class GrepCommand extends MoreCommand {
                 found = true;
                 print(shell, node.path(), text, search);
             }
-            unreadable(shell, node);
+            printError(shell, node);
         }
         if (!found) {
             throw CommandException.failed("");

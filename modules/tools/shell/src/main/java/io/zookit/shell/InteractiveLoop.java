@@ -18,7 +18,7 @@ import org.jline.utils.AttributedStyle;
 /** The interactive terminal loop, with line editing, completion, history and a prompt that shows the current znode. */
 final class InteractiveLoop {
     /** Lines that are excluded from the history because they contain passwords. */
-    private static final String NEVER_KEPT = "*addauth*";
+    private static final String HISTORY_EXCLUSION = "*addauth*";
 
     private static final int DEFAULT_COLUMNS = 80;
     private static final int DEFAULT_ROWS = 24;
@@ -36,7 +36,7 @@ final class InteractiveLoop {
                 .parser(new CompletionParser())
                 .completer(new WordCompleter(shell))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
-                .variable(LineReader.HISTORY_IGNORE, NEVER_KEPT);
+                .variable(LineReader.HISTORY_IGNORE, HISTORY_EXCLUSION);
         if (shell.settings().history() != null) {
             builder.variable(LineReader.HISTORY_FILE, shell.settings().history());
         }
@@ -44,7 +44,7 @@ final class InteractiveLoop {
     }
 
     /** Reads and executes lines until the input ends, and returns the exit code of the last one. */
-    static int hold(Shell shell) throws IOException {
+    static int run(Shell shell) throws IOException {
         try (Terminal terminal =
                 TerminalBuilder.builder().system(true).dumb(true).build()) {
             // A pseudo-terminal may have no size, as in some containers. JLine would then hide the prompt and the line.
@@ -52,15 +52,15 @@ final class InteractiveLoop {
                 Sized fallback = Size.of(DEFAULT_COLUMNS, DEFAULT_ROWS);
                 terminal.setSize(fallback);
             }
-            return hold(shell, terminal);
+            return run(shell, terminal);
         }
     }
 
-    static int hold(Shell shell, Terminal terminal) {
-        InteractiveLoop conversation = new InteractiveLoop(shell, terminal);
-        shell.onNotice(conversation::notice);
-        shell.onQuestion(conversation::agrees);
-        return conversation.lines();
+    static int run(Shell shell, Terminal terminal) {
+        InteractiveLoop loop = new InteractiveLoop(shell, terminal);
+        shell.onNotice(loop::notice);
+        shell.onConfirmation(loop::confirm);
+        return loop.lines();
     }
 
     private int lines() {
@@ -94,9 +94,9 @@ final class InteractiveLoop {
         }
     }
 
-    private boolean agrees(String question) {
+    private boolean confirm(String question) {
         try {
-            return reader.readLine(question + Shell.GO_ON).strip().equalsIgnoreCase("y");
+            return reader.readLine(question + Shell.CONFIRM_PROMPT).strip().equalsIgnoreCase("y");
         } catch (UserInterruptException | EndOfFileException no) {
             return false;
         }

@@ -54,7 +54,7 @@ public final class Main {
 
     private static final String UTF_8 = StandardCharsets.UTF_8.name();
     /** The replacement character that Java substitutes for bytes it cannot decode. */
-    private static final char LOST_LETTER = '\uFFFD';
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     private Main() {}
 
@@ -110,7 +110,7 @@ public final class Main {
             PrintStream err)
             throws IOException {
         if (!UTF_8.equals(properties.getOrDefault(ARGUMENTS_PROPERTY, UTF_8))
-                && arguments.stream().anyMatch(word -> word.indexOf(LOST_LETTER) >= 0)) {
+                && arguments.stream().anyMatch(word -> word.indexOf(REPLACEMENT_CHARACTER) >= 0)) {
             err.println("The command contains characters that the current locale cannot represent. Set LC_ALL to an"
                     + " installed UTF-8 locale, such as C.UTF-8; locale -a lists the installed locales.");
             return EXIT_FAILED;
@@ -145,7 +145,7 @@ public final class Main {
             if (!settings.terminal()) {
                 return lines(shell, in, () -> {});
             }
-            return hasLineEditing() ? InteractiveLoop.hold(shell) : conversation(shell, in, out);
+            return hasLineEditing() ? InteractiveLoop.run(shell) : runPlainLoop(shell, in, out);
         } catch (IllegalArgumentException wrongServers) {
             err.println(wrongServers.getMessage());
             return EXIT_FAILED;
@@ -177,9 +177,9 @@ public final class Main {
     }
 
     /** Runs the interactive loop without JLine, leaving line editing to the terminal. */
-    private static int conversation(Shell shell, InputStream in, PrintStream out) throws IOException {
-        shell.onQuestion(question -> {
-            print(out, question + Shell.GO_ON);
+    private static int runPlainLoop(Shell shell, InputStream in, PrintStream out) throws IOException {
+        shell.onConfirmation(question -> {
+            print(out, question + Shell.CONFIRM_PROMPT);
             try {
                 String answer = readLine(in);
                 return answer != null && answer.strip().equalsIgnoreCase("y");

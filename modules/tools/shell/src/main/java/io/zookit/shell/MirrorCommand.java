@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-import io.zookit.shell.Comparison.Kind;
+import io.zookit.shell.SubtreeComparison.Kind;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,12 +26,12 @@ final class MirrorCommand extends TransferCommand {
             file.write(from.entries(), !withoutAcl);
         } else {
             ClusterSubtree cluster = (ClusterSubtree) to;
-            checkApart(from, cluster);
+            checkNoOverlap(from, cluster);
             int deletions = counts.getOrDefault(Kind.DELETE, 0);
             if (deletions > 0) {
                 shell.confirm(text(counts) + " at " + target + ".");
             }
-            mirror(from, cluster, shell.asks() ? deletions : Long.MAX_VALUE);
+            mirror(from, cluster, shell.promptsForConfirmation() ? deletions : Long.MAX_VALUE);
         }
         shell.err().println(text(counts));
     }

@@ -51,7 +51,7 @@ final class QuotaCommands {
             throw CommandException.failed(path + " does not exist.");
         }
         String quota = quota(path);
-        checkThatNoOtherIsAround(shell, path);
+        checkNoNestedQuota(shell, path);
         String limits = ZnodePath.child(quota, QuotaValues.LIMITS);
         QuotaValues before = numbers(shell, limits);
         QuotaValues wanted =
@@ -95,7 +95,7 @@ final class QuotaCommands {
     }
 
     /** Rejects nested quotas: no ancestor or descendant may have one, because a znode counts toward only one quota. */
-    private static void checkThatNoOtherIsAround(Shell shell, String path) {
+    private static void checkNoNestedQuota(Shell shell, String path) {
         Deque<String> open = new ArrayDeque<>(List.of(path));
         while (!open.isEmpty()) {
             String at = open.pop();

@@ -30,7 +30,7 @@ final class SessionCommands {
                 command("version", "", 0, SessionCommands::version),
                 command("help", "[command]", 0, SessionCommands::help),
                 command("cd", "[path]", 0, SessionCommands::change),
-                command("pwd", "", 0, (shell, arguments) -> shell.out().println(shell.place())),
+                command("pwd", "", 0, (shell, arguments) -> shell.out().println(shell.currentPath())),
                 command("quit", "", 0, (shell, arguments) -> shell.quit()),
                 command("exit", "", 0, (shell, arguments) -> shell.quit()));
     }
@@ -76,9 +76,9 @@ final class SessionCommands {
     }
 
     private static void change(Shell shell, Arguments arguments) {
-        String place = arguments.operands().isEmpty() ? ZnodePath.ROOT : arguments.path();
-        Client.await(shell.client().stat(place, null));
-        shell.place(place);
+        String currentPath = arguments.operands().isEmpty() ? ZnodePath.ROOT : arguments.path();
+        Client.await(shell.client().stat(currentPath, null));
+        shell.currentPath(currentPath);
     }
 
     private static void identities(Shell shell, Arguments arguments) {

@@ -26,7 +26,7 @@ final class Shell implements AutoCloseable {
     static final List<String> MORE = List.of("cp", "diff", "du", "edit", "find", "grep", "mirror", "tree", "watch");
 
     /** The commands whose path defaults to the current znode. */
-    private static final List<String> LOOKING = List.of("ls", "get", "stat", "getAcl");
+    private static final List<String> DEFAULT_PATH_COMMANDS = List.of("ls", "get", "stat", "getAcl");
 
     /** The commands that may have changed znodes when they are interrupted. */
     private static final Set<String> WRITING = Set.of(
@@ -45,7 +45,7 @@ final class Shell implements AutoCloseable {
     static final String INTERRUPTED = "Interrupted.";
 
     /** The suffix of every confirmation prompt. Only "y" confirms. */
-    static final String GO_ON = " Go on? [y/N] ";
+    static final String CONFIRM_PROMPT = " Go on? [y/N] ";
 
     private final Map<String, Command> commands = new TreeMap<>();
     private final List<String> history = new ArrayList<>();
@@ -62,7 +62,7 @@ final class Shell implements AutoCloseable {
     /**
      * The base of relative paths. In a script it is null, and relative paths are invalid, until the first {@code cd}.
      */
-    private @Nullable String place;
+    private @Nullable String currentPath;
 
     private volatile SessionState state = SessionState.CONNECTING;
     private volatile boolean printsEvents = true;
@@ -85,7 +85,7 @@ final class Shell implements AutoCloseable {
         this.err = err;
         this.notices = out::println;
         this.warnings = err::println;
-        this.place = settings.terminal() ? ZnodePath.ROOT : null;
+        this.currentPath = settings.terminal() ? ZnodePath.ROOT : null;
         ReadCommands.all().forEach(this::add);
         WriteCommands.all().forEach(this::add);
         WatchCommands.all().forEach(this::add);
@@ -167,8 +167,8 @@ final class Shell implements AutoCloseable {
 
     private Arguments arguments(Command command, List<String> words) {
         Arguments arguments = Arguments.of(command, words);
-        if (arguments.operands().isEmpty() && place != null && LOOKING.contains(command.name())) {
-            arguments = arguments.withPath(place);
+        if (arguments.operands().isEmpty() && currentPath != null && DEFAULT_PATH_COMMANDS.contains(command.name())) {
+            arguments = arguments.withPath(currentPath);
         }
         if (arguments.operands().size() < command.operandsMin()) {
             throw CommandException.failed(command.usage());
@@ -192,7 +192,7 @@ final class Shell implements AutoCloseable {
      * @throws CommandException if it is invalid
      */
     String path(String typed) {
-        String path = place == null ? typed : resolve(place, typed);
+        String path = currentPath == null ? typed : resolve(currentPath, typed);
         String problem = ErrorMessages.problem(path);
         if (problem != null) {
             throw CommandException.failed(problem);
@@ -200,9 +200,9 @@ final class Shell implements AutoCloseable {
         return path;
     }
 
-    static String resolve(String place, String typed) {
+    static String resolve(String currentPath, String typed) {
         Deque<String> names = new ArrayDeque<>();
-        for (String name : (typed.startsWith("/") ? typed : place + "/" + typed).split("/", -1)) {
+        for (String name : (typed.startsWith("/") ? typed : currentPath + "/" + typed).split("/", -1)) {
             if (name.equals("..")) {
                 names.pollLast();
             } else if (!name.isEmpty() && !name.equals(".")) {
@@ -213,12 +213,12 @@ final class Shell implements AutoCloseable {
     }
 
     /** Returns the path of the current znode. */
-    String place() {
-        return place == null ? ZnodePath.ROOT : place;
+    String currentPath() {
+        return currentPath == null ? ZnodePath.ROOT : currentPath;
     }
 
-    void place(String path) {
-        place = path;
+    void currentPath(String path) {
+        currentPath = path;
     }
 
     Client client() {
@@ -294,16 +294,17 @@ final class Shell implements AutoCloseable {
         return new Prompt(
                 "[zk: " + servers + "(",
                 state().name(),
-                ") " + (place().equals("/") ? "" : place() + " ") + history().size() + "] ");
+                ") " + (currentPath().equals("/") ? "" : currentPath() + " ")
+                        + history().size() + "] ");
     }
 
     /** Sets the confirmation prompt for large deletions. Without one, they proceed unconfirmed. */
-    void onQuestion(Predicate<String> asking) {
+    void onConfirmation(Predicate<String> asking) {
         confirmation = asking;
     }
 
     /** Returns whether large deletions need confirmation. */
-    boolean asks() {
+    boolean promptsForConfirmation() {
         return confirmation != null;
     }
 

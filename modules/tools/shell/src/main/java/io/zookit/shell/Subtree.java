@@ -11,13 +11,13 @@ interface Subtree extends AutoCloseable {
     /**
      * One znode of a subtree.
      *
-     * @param place its path below the top; empty for the top itself
+     * @param relativePath its path below the top; empty for the top itself
      * @param counter its sequence counter; 0 if unknown
      */
     @SuppressWarnings("ArrayRecordComponent")
-    record Entry(String place, byte @Nullable [] data, List<Acl> acl, int counter) {
-        Entry(String place, byte @Nullable [] data, List<Acl> acl) {
-            this(place, data, acl, 0);
+    record Entry(String relativePath, byte @Nullable [] data, List<Acl> acl, int counter) {
+        Entry(String relativePath, byte @Nullable [] data, List<Acl> acl) {
+            this(relativePath, data, acl, 0);
         }
 
         boolean hasSameContent(Entry other, boolean withAcl) {
@@ -43,7 +43,7 @@ interface Subtree extends AutoCloseable {
             return new FileSubtree(name.substring(FileSubtree.PREFIX.length()));
         }
         return colon < 0 || (slash >= 0 && slash < colon)
-                ? ClusterSubtree.here(shell, shell.path(name))
-                : ClusterSubtree.elsewhere(shell, name);
+                ? ClusterSubtree.local(shell, shell.path(name))
+                : ClusterSubtree.remote(shell, name);
     }
 }

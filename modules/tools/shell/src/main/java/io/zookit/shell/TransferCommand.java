@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-import io.zookit.shell.Comparison.Kind;
+import io.zookit.shell.SubtreeComparison.Kind;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base class of {@code diff}, {@code cp} and {@code mirror}, which work on two subtrees. */
-abstract class TransferCommand extends MoreCommand {
+abstract class TransferCommand extends ExtendedCommand {
     private static final String NAMES = "/path, host:port/path or file:name.";
 
     @Parameters(index = "0", paramLabel = "source", description = NAMES)
@@ -30,8 +30,8 @@ abstract class TransferCommand extends MoreCommand {
 
     abstract void run(Shell shell, Subtree from, Subtree to);
 
-    void compare(Subtree from, Subtree to, Comparison.Listener listener) {
-        Comparison.of(from.entries(), to.entries(), !withoutAcl, listener);
+    void compare(Subtree from, Subtree to, SubtreeComparison.Listener listener) {
+        SubtreeComparison.of(from.entries(), to.entries(), !withoutAcl, listener);
     }
 
     Map<Kind, Integer> count(Subtree from, Subtree to) {
@@ -100,11 +100,11 @@ abstract class TransferCommand extends MoreCommand {
             }
         };
         PathStack surplus = new PathStack();
-        Comparison.of(counted, to.entries(), !withoutAcl, (kind, entry) -> {
+        SubtreeComparison.of(counted, to.entries(), !withoutAcl, (kind, entry) -> {
             switch (kind) {
                 case CREATE -> to.create(entry, !withoutAcl);
                 case CHANGE -> to.change(entry, !withoutAcl);
-                case DELETE -> surplus.push(entry.place());
+                case DELETE -> surplus.push(entry.relativePath());
             }
         });
         to.finish();
@@ -112,7 +112,7 @@ abstract class TransferCommand extends MoreCommand {
         return surplus;
     }
 
-    static void checkApart(Subtree from, ClusterSubtree to) {
+    static void checkNoOverlap(Subtree from, ClusterSubtree to) {
         if (from instanceof ClusterSubtree cluster) {
             SubtreeOverlap.refuse(cluster, to);
         }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code tree} command, which draws a subtree. */
 @Command(name = "tree", description = "Prints a subtree.")
-final class TreeCommand extends MoreCommand {
+final class TreeCommand extends ExtendedCommand {
     @Parameters(arity = "0..1", paramLabel = "path", description = "The root of the subtree.")
     String path = "";
 
@@ -20,7 +20,7 @@ final class TreeCommand extends MoreCommand {
     int depth = Integer.MAX_VALUE;
 
     @Option(names = "-s", description = "Also show each znode's version, size and type.")
-    boolean facts;
+    boolean withStat;
 
     /** The number of siblings still to be printed on each level down to the current znode. */
     private final List<Integer> left = new ArrayList<>(List.of(0));
@@ -28,11 +28,14 @@ final class TreeCommand extends MoreCommand {
     @Override
     void run(Shell shell) {
         SubtreeWalk walk = SubtreeWalk.over(
-                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.NONE, depth);
+                shell.client(),
+                shell.path(path.isEmpty() ? shell.currentPath() : path),
+                SubtreeWalk.Content.NONE,
+                depth);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             shell.out().println(json ? Json.text(fields(node)) : line(node));
-            unreadable(shell, node);
+            printError(shell, node);
         }
     }
 
@@ -49,7 +52,7 @@ final class TreeCommand extends MoreCommand {
         left.add(node.names().size());
         line.append(node.depth() == 0 ? node.path() : node.name());
         Stat stat = node.stat();
-        if (facts && stat != null) {
+        if (withStat && stat != null) {
             line.append("  [version ").append(stat.version()).append(", ").append(stat.dataLength());
             line.append(TextFormats.isEphemeral(stat) ? " bytes, ephemeral]" : " bytes]");
         }

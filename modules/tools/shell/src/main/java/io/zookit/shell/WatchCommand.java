@@ -20,11 +20,11 @@ import picocli.CommandLine.Parameters;
         description =
                 "Prints every change in a subtree until interrupted. Changes made while the client is disconnected"
                         + " are not printed.")
-final class WatchCommand extends MoreCommand {
+final class WatchCommand extends ExtendedCommand {
     /** The capacity of the event queue. When it is full, the client stops reading. */
     private static final int UNPRINTED_MAX = 1000;
 
-    private static final int LOOK_MILLIS = 100;
+    private static final int POLL_MILLIS = 100;
 
     @Parameters(arity = "0..1", paramLabel = "path", description = "The root of the subtree, which need not exist.")
     String path = "";
@@ -36,7 +36,7 @@ final class WatchCommand extends MoreCommand {
 
     @Override
     void run(Shell shell) {
-        String top = shell.path(path.isEmpty() ? shell.place() : path);
+        String top = shell.path(path.isEmpty() ? shell.currentPath() : path);
         BlockingQueue<WatchEvent> events = new ArrayBlockingQueue<>(UNPRINTED_MAX);
         Client client = shell.client();
         Consumer<WatchEvent> watcher = event -> put(events, event);
@@ -57,12 +57,12 @@ final class WatchCommand extends MoreCommand {
 
     /** Waits for the next event. Fails if the session ends, because no event could arrive any more. */
     private static WatchEvent next(Shell shell, BlockingQueue<WatchEvent> events) throws InterruptedException {
-        WatchEvent event = events.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        WatchEvent event = events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         while (event == null) {
             if (shell.state().isFinal()) {
                 throw CommandException.failed("Stopped receiving changes: the session is " + shell.state());
             }
-            event = events.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            event = events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
         return event;
     }
@@ -72,7 +72,7 @@ final class WatchCommand extends MoreCommand {
         try {
             boolean taken = false;
             while (!taken && !over) {
-                taken = events.offer(event, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                taken = events.offer(event, POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();

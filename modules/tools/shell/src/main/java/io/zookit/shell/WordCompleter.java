@@ -14,7 +14,7 @@ import picocli.CommandLine;
 /** Completes the word at the cursor to a command, an option or a znode path. */
 final class WordCompleter implements Completer {
     /** The time limit for listing children, while the user waits for the completion. */
-    private static final int PATIENCE_MILLIS = 2_000;
+    private static final int TIMEOUT_MILLIS = 2_000;
 
     private static final int SHOWN_MAX = 1_000;
 
@@ -81,8 +81,8 @@ final class WordCompleter implements Completer {
         String beginning = word.substring(slash + 1);
         try {
             List<String> names = shell.client()
-                    .children(Shell.resolve(shell.place(), typed), null)
-                    .get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                    .children(Shell.resolve(shell.currentPath(), typed), null)
+                    .get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .names();
             // A relative path that starts with a dash would be read as an option.
             return offered(names, beginning).stream()

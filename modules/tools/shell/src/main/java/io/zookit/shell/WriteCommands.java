@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteCommands {
     private static final int DELETES_AT_ONCE = 1000;
     /** Deleting more znodes than this needs confirmation. */
-    private static final int DELETES_WITHOUT_QUESTION = 20;
+    private static final int DELETES_WITHOUT_CONFIRMATION = 20;
     /** The option that reads raw data from a file, or from standard input for {@code -}. */
     private static final String INPUT = "i";
 
@@ -165,7 +165,7 @@ final class WriteCommands {
         while (walk.hasNext()) {
             childrenFirst.push(walk.next().readable().path());
         }
-        if (childrenFirst.size() > DELETES_WITHOUT_QUESTION) {
+        if (childrenFirst.size() > DELETES_WITHOUT_CONFIRMATION) {
             shell.confirm(
                     childrenFirst.size() + " znodes will be deleted: " + arguments.path() + " and its descendants.");
         }

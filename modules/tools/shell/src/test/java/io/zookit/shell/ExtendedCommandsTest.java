@@ -79,14 +79,14 @@ class ExtendedCommandsTest {
         run("create /from", "create /from/a", "create /to", "create /to/b", "create /to/c");
         Path file = directory.resolve("from.txt");
         run("cp /from file:" + file);
-        shell.onQuestion(question -> {
+        shell.onConfirmation(question -> {
             run("deleteall /from");
             return true;
         });
         assertEquals(Main.EXIT_FAILED, shell.execute(List.of("mirror", "/from", "/to")));
         assertEquals(List.of("b", "c"), children("/to"));
 
-        shell.onQuestion(question -> file.toFile().delete());
+        shell.onConfirmation(question -> file.toFile().delete());
         assertEquals(Main.EXIT_FAILED, shell.execute(List.of("mirror", "file:" + file, "/to")));
         assertEquals(List.of("b", "c"), children("/to"));
     }
@@ -94,7 +94,7 @@ class ExtendedCommandsTest {
     @Test
     void deletesNoMoreThanTheOperatorConfirmed() {
         run("create /from", "create /from/a", "create /to", "create /to/a", "create /to/b");
-        shell.onQuestion(question -> {
+        shell.onConfirmation(question -> {
             assertTrue(question.startsWith("0 created, 0 changed, 1 deleted"), question);
             run("delete /from/a");
             return true;

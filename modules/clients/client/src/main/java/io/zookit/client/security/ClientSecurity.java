@@ -30,12 +30,12 @@ public final class ClientSecurity {
      */
     public static ClientSecurity of(Map<String, String> properties) {
         String file = properties.getOrDefault(LOGINS, "");
-        boolean proves = !file.isEmpty() && isTrue(properties, SASL, "true");
+        boolean usesSasl = !file.isEmpty() && isTrue(properties, SASL, "true");
         return new ClientSecurity(
                 isTrue(properties, SECURE, "false")
                         ? TlsConnector.open(properties)
                         : (channel, host, port) -> new PlainWire(channel),
-                proves ? SaslLogins.open(file, properties) : Logins.NONE);
+                usesSasl ? SaslLogins.open(file, properties) : Logins.NONE);
     }
 
     private static boolean isTrue(Map<String, String> properties, String name, String otherwise) {

@@ -25,7 +25,7 @@ final class PlainWire implements Wire {
     }
 
     @Override
-    public boolean agree() {
+    public boolean handshake() {
         return true;
     }
 

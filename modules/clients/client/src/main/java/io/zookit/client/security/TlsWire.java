@@ -44,9 +44,9 @@ final class TlsWire implements Wire {
     }
 
     @Override
-    public boolean agree() throws IOException {
+    public boolean handshake() throws IOException {
         try {
-            while (isAgreeing()) {
+            while (isHandshaking()) {
                 if (!step()) {
                     return false;
                 }
@@ -63,7 +63,7 @@ final class TlsWire implements Wire {
         }
     }
 
-    private boolean isAgreeing() {
+    private boolean isHandshaking() {
         HandshakeStatus status = engine.getHandshakeStatus();
         return status != HandshakeStatus.NOT_HANDSHAKING && status != HandshakeStatus.FINISHED;
     }
@@ -147,7 +147,7 @@ final class TlsWire implements Wire {
                 } else if (!decrypt() && (ended || !receive())) {
                     break;
                 }
-                goOnAgreeing();
+                continueHandshake();
             }
         } catch (SSLException refused) {
             // In TLS 1.3, the server validates the client's certificate after the client has finished the handshake.
@@ -158,7 +158,7 @@ final class TlsWire implements Wire {
     }
 
     /** Handles post-handshake messages: the server may request a key update at any time. */
-    private void goOnAgreeing() throws IOException {
+    private void continueHandshake() throws IOException {
         if (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
             runTasks();
         }
@@ -207,10 +207,10 @@ final class TlsWire implements Wire {
     @Override
     public void end() throws IOException {
         engine.closeOutbound();
-        sayLastWords();
+        sendClosingMessages();
     }
 
-    private void sayLastWords() throws IOException {
+    private void sendClosingMessages() throws IOException {
         send();
         while (!isFull() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
             wrap(nothing);
@@ -223,7 +223,7 @@ final class TlsWire implements Wire {
         IOException explained =
                 new IOException(HandshakeFailure.reasonForClient(refused, TlsConnector.PREFIX), refused);
         try {
-            sayLastWords();
+            sendClosingMessages();
         } catch (IOException gone) {
             explained.addSuppressed(gone);
         }

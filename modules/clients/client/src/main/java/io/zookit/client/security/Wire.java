@@ -10,7 +10,7 @@ public interface Wire {
      *
      * @return whether it is complete; reads and writes are allowed only then
      */
-    boolean agree() throws IOException;
+    boolean handshake() throws IOException;
 
     /**
      * Reads the available bytes that fit in the buffer. If it fills up, more bytes may be buffered here without the

@@ -5,7 +5,7 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two subtrees in a single pass over each. */
-final class Comparison {
+final class SubtreeComparison {
     /** The operation that makes the second subtree match the first. */
     enum Kind {
         CREATE('+'),
@@ -24,7 +24,7 @@ final class Comparison {
         void differs(Kind kind, Entry entry);
     }
 
-    private Comparison() {}
+    private SubtreeComparison() {}
 
     static void of(Iterator<Entry> wanted, Iterator<Entry> present, boolean withAcl, Listener listener) {
         Entry one = next(wanted);
@@ -56,6 +56,8 @@ final class Comparison {
             return one == null ? 1 : -1;
         }
         // Sort the slash before every other character, so that children directly follow their parent.
-        return one.place().replace('/', '\0').compareTo(other.place().replace('/', '\0'));
+        return one.relativePath()
+                .replace('/', '\0')
+                .compareTo(other.relativePath().replace('/', '\0'));
     }
 }

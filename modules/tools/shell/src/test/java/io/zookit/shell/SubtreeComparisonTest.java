@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ComparisonTest {
-    private static Entry entry(String place, String data) {
-        return new Entry(place, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE);
+class SubtreeComparisonTest {
+    private static Entry entry(String relativePath, String data) {
+        return new Entry(relativePath, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE);
     }
 
     /** Names with letters that come before the slash do not get between a znode and its children. */
@@ -20,8 +20,11 @@ class ComparisonTest {
         List<Entry> wanted = List.of(entry("", ""), entry("/a", "1"), entry("/a/b", "2"), entry("/a!", "3"));
         List<Entry> present = List.of(entry("", ""), entry("/a", "0"), entry("/a!", "3"), entry("/c", ""));
         List<String> found = new ArrayList<>();
-        Comparison.of(
-                wanted.iterator(), present.iterator(), true, (kind, entry) -> found.add(kind.sign + entry.place()));
+        SubtreeComparison.of(
+                wanted.iterator(),
+                present.iterator(),
+                true,
+                (kind, entry) -> found.add(kind.sign + entry.relativePath()));
         assertEquals(List.of("~/a", "+/a/b", "-/c"), found);
     }
 
@@ -30,9 +33,9 @@ class ComparisonTest {
         List<Entry> wanted = List.of(entry("", ""));
         List<Entry> present = List.of(new Entry("", new byte[0], List.of()));
         List<String> found = new ArrayList<>();
-        Comparison.of(wanted.iterator(), present.iterator(), false, (kind, entry) -> found.add(kind.toString()));
+        SubtreeComparison.of(wanted.iterator(), present.iterator(), false, (kind, entry) -> found.add(kind.toString()));
         assertEquals(List.of(), found);
-        Comparison.of(wanted.iterator(), present.iterator(), true, (kind, entry) -> found.add(kind.toString()));
+        SubtreeComparison.of(wanted.iterator(), present.iterator(), true, (kind, entry) -> found.add(kind.toString()));
         assertEquals(List.of("CHANGE"), found);
     }
 }

@@ -3,7 +3,7 @@ package io.zookit.shell;
 import picocli.CommandLine.Option;
 
 /** Base class of the shell commands that Apache ZooKeeper's CLI does not have. {@link ExtendedCommands} lists them. */
-abstract class MoreCommand {
+abstract class ExtendedCommand {
     @Option(names = "--json", description = "Print one JSON value per line.")
     boolean json;
 
@@ -17,7 +17,7 @@ abstract class MoreCommand {
     abstract void run(Shell shell);
 
     /** Prints an error if a znode could not be read. The command continues. */
-    static void unreadable(Shell shell, SubtreeWalk.Node node) {
+    static void printError(Shell shell, SubtreeWalk.Node node) {
         if (node.error() != null) {
             shell.err().println(ErrorMessages.of(node.error()));
         }

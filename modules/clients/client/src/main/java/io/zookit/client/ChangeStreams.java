@@ -8,12 +8,12 @@ import java.util.List;
  * Manages the open {@link ChangeStream} instances of a client. Used only by the callback thread, except for
  * {@link #open}.
  */
-final class Streams {
+final class ChangeStreams {
     private final StreamRequests requests;
     private final List<ChangeStream> streams = new ArrayList<>();
     private SessionState state = SessionState.CONNECTING;
 
-    Streams(StreamRequests requests) {
+    ChangeStreams(StreamRequests requests) {
         this.requests = requests;
     }
 
@@ -23,17 +23,17 @@ final class Streams {
         requests.later(() -> {
             streams.removeIf(ChangeStream::isEnded);
             streams.add(stream);
-            tell(stream);
+            applyState(stream);
         });
         return stream;
     }
 
     void state(SessionState next) {
         state = next;
-        List.copyOf(streams).forEach(this::tell);
+        List.copyOf(streams).forEach(this::applyState);
     }
 
-    private void tell(ChangeStream stream) {
+    private void applyState(ChangeStream stream) {
         if (state.isFinal()) {
             stream.end(new ClientException(
                     state == SessionState.AUTH_FAILED ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED,

@@ -19,8 +19,8 @@ import java.util.List;
  *
  * <p>If the list includes the stats, they replace the {@code exists} requests. It includes none if a child is unreadable.
  */
-final class HiddenZnodes {
-    private static final int QUESTIONS_MAX = 100;
+final class UnreportedZnodeFinder {
+    private static final int REQUESTS_MAX = 100;
     /** The number of child lists held in memory. */
     private static final int LISTS_MAX = 10;
     /** No more znodes are checked while this many parents wait to be listed. */
@@ -32,7 +32,7 @@ final class HiddenZnodes {
     private record Names(Parent parent, Iterator<String> left) {}
 
     private final BackupSource source;
-    private final ConsistentCut moment;
+    private final ConsistentCut cut;
     private final Runnable answered;
 
     private final Deque<Parent> parents = new ArrayDeque<>();
@@ -41,18 +41,18 @@ final class HiddenZnodes {
     /** Pending getChildren requests. */
     private int listing;
 
-    private int questions;
+    private int pendingRequests;
     /** The total path length of {@link #parents}. */
     private long parentChars;
     /** The total path length of pending stat requests. */
-    private long questionChars;
+    private long pendingChars;
 
     /**
      * @param answered runs after each response
      */
-    HiddenZnodes(BackupSource source, ConsistentCut moment, Runnable answered) {
+    UnreportedZnodeFinder(BackupSource source, ConsistentCut cut, Runnable answered) {
         this.source = source;
-        this.moment = moment;
+        this.cut = cut;
         this.answered = answered;
     }
 
@@ -65,15 +65,17 @@ final class HiddenZnodes {
         if (stat.pzxid() > listedZxid && stat.numChildren() > 0) {
             parents.add(new Parent(path, listedZxid, stat.numChildren()));
             parentChars += path.length();
-            goOn();
+            advance();
         }
     }
 
-    private void goOn() {
-        while (questions < QUESTIONS_MAX && questionChars < BackupSource.PENDING_PATH_CHARS_MAX && !lists.isEmpty()) {
+    private void advance() {
+        while (pendingRequests < REQUESTS_MAX
+                && pendingChars < BackupSource.PENDING_PATH_CHARS_MAX
+                && !lists.isEmpty()) {
             Names names = lists.element();
             if (names.left().hasNext()) {
-                ask(ZnodePath.child(names.parent().path(), names.left().next()), names.parent());
+                request(ZnodePath.child(names.parent().path(), names.left().next()), names.parent());
             } else {
                 lists.remove();
             }
@@ -98,36 +100,36 @@ final class HiddenZnodes {
                     }
                 });
             }
-            goOn();
+            advance();
             answered.run();
         });
     }
 
-    private void ask(String path, Parent parent) {
+    private void request(String path, Parent parent) {
         if (isKnown(path)) {
             return;
         }
-        questions++;
-        questionChars += path.length();
+        pendingRequests++;
+        pendingChars += path.length();
         source.stat(path, stat -> {
-            questions--;
-            questionChars -= path.length();
+            pendingRequests--;
+            pendingChars -= path.length();
             if (stat != null) {
                 check(path, parent, stat);
             }
-            goOn();
+            advance();
             answered.run();
         });
     }
 
     private boolean isKnown(String path) {
-        ConsistentCut.Known known = moment.find(path);
+        ConsistentCut.ZnodeState known = cut.find(path);
         return known != null && known.state() == State.PRESENT;
     }
 
     private void check(String path, Parent parent, Stat stat) {
         if (stat.czxid() > parent.listedZxid()
-                && stat.czxid() <= moment.zxid()
+                && stat.czxid() <= cut.zxid()
                 && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
             found.add(path);
         }
@@ -139,7 +141,7 @@ final class HiddenZnodes {
 
     /** Returns whether all checks are complete. */
     boolean isDone() {
-        return parents.isEmpty() && lists.isEmpty() && listing == 0 && questions == 0;
+        return parents.isEmpty() && lists.isEmpty() && listing == 0 && pendingRequests == 0;
     }
 
     /** Returns the znodes that existed at the backup's zxid but are not in the file. */

@@ -15,19 +15,19 @@ import java.util.List;
  * without a response fails with {@link ErrorCode#CONNECTION_LOSS}, because only the caller can decide whether to retry.
  * Outstanding reads that were sent before that write fail too, because a resent read could return the write's effect.
  */
-final class Exchange {
+final class RequestDispatcher {
     private static final int SET_WATCHES_BYTES = 128 * 1024;
 
     private final PendingCalls calls = new PendingCalls();
     private final KeeperFeatures features = new KeeperFeatures();
-    private final Watchers watchers;
-    private final SessionCredentials ticket;
+    private final WatcherDispatcher watchers;
+    private final SessionCredentials sessionCredentials;
     private final OutputBuffer frames;
     private final Heartbeats heartbeats;
     private final SessionTimers timers;
-    private final SessionStateHolder life;
+    private final SessionStateHolder stateHolder;
     private final ClientSession.Callbacks callbacks;
-    private final int patienceMillis;
+    private final int connectionWaitMillis;
     private boolean open;
     /**
      * False once a server turns out not to support {@code removeWatches}. Apache ZooKeeper before 3.5 closes the
@@ -36,26 +36,26 @@ final class Exchange {
     private boolean removesWatches = true;
 
     /**
-     * @param ticket provides the capabilities of the connected server
-     * @param patienceMillis how long a request waits for a connection
+     * @param sessionCredentials provides the capabilities of the connected server
+     * @param connectionWaitMillis how long a request waits for a connection
      */
-    Exchange(
-            Watchers watchers,
-            SessionCredentials ticket,
+    RequestDispatcher(
+            WatcherDispatcher watchers,
+            SessionCredentials sessionCredentials,
             OutputBuffer frames,
             Heartbeats heartbeats,
             SessionTimers timers,
-            SessionStateHolder life,
+            SessionStateHolder stateHolder,
             ClientSession.Callbacks callbacks,
-            int patienceMillis) {
+            int connectionWaitMillis) {
         this.watchers = watchers;
-        this.ticket = ticket;
+        this.sessionCredentials = sessionCredentials;
         this.frames = frames;
         this.heartbeats = heartbeats;
         this.timers = timers;
-        this.life = life;
+        this.stateHolder = stateHolder;
         this.callbacks = callbacks;
-        this.patienceMillis = patienceMillis;
+        this.connectionWaitMillis = connectionWaitMillis;
     }
 
     KeeperFeatures features() {
@@ -64,10 +64,10 @@ final class Exchange {
 
     /** Sends or queues a request. The session must not have ended. */
     void submit(Call<?> call, long now) {
-        if (call.unwatching != null && isSettledHere(call, call.unwatching)) {
+        if (call.watchRemoval != null && completeLocally(call, call.watchRemoval)) {
             return;
         }
-        call.patienceEnds = now + patienceMillis;
+        call.connectionDeadline = now + connectionWaitMillis;
         if (open && !heartbeats.isProbing()) {
             send(call, now);
         } else {
@@ -76,21 +76,21 @@ final class Exchange {
     }
 
     /** Completes a watch removal locally if it needs no server, and returns whether it did. */
-    private boolean isSettledHere(Call<?> call, Call.Unwatching unwatching) {
-        if (!watchers.areAt(unwatching.type(), unwatching.path())) {
+    private boolean completeLocally(Call<?> call, Call.WatchRemoval watchRemoval) {
+        if (!watchers.hasWatchers(watchRemoval.type(), watchRemoval.path())) {
             callbacks.later(call.refused(ErrorCode.NO_WATCHER));
             return true;
         }
-        if (open || !unwatching.evenAlone()) {
+        if (open || !watchRemoval.evenAlone()) {
             return false;
         }
-        watchers.remove(unwatching);
+        watchers.remove(watchRemoval);
         callbacks.later(call.answered(JuteReader.of(new byte[0])));
         return true;
     }
 
     private void send(Call<?> call, long now) {
-        if ((call.number == ChangesRequest.NUMBER && !ticket.tellsChanges())
+        if ((call.number == ChangesRequest.NUMBER && !sessionCredentials.supportsChanges())
                 || !features.include(call.requiredFeatures)) {
             callbacks.later(call.refused(ErrorCode.UNIMPLEMENTED));
             return;
@@ -105,7 +105,7 @@ final class Exchange {
     }
 
     /** Sends the next SASL request. Its response is not matched to a call. */
-    void prove(byte[] body) {
+    void continueSasl(byte[] body) {
         frames.write(calls.nextXid(), OpCode.SASL, body);
     }
 
@@ -146,10 +146,10 @@ final class Exchange {
         } else if (call.readsFeatures) {
             features.set(KeeperFeatures.NONE);
         }
-        if (call.undoing == null) {
+        if (call.watcherRemoval == null) {
             watchers.answered(call, code);
-        } else if (Watchers.isSet(call, code)) {
-            removeWatch(call.undoing, now);
+        } else if (WatcherDispatcher.isSet(call, code)) {
+            removeWatch(call.watcherRemoval, now);
         }
         callbacks.later(code == ErrorCode.OK ? read(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
@@ -172,18 +172,18 @@ final class Exchange {
     }
 
     /** Removes one watcher, and the server's watch if no other watcher needs it. */
-    void unwatch(Call.Undoing undoing, long now) {
-        calls.undo(undoing);
-        if (watchers.remove(undoing)) {
-            removeWatch(undoing, now);
+    void unwatch(Call.WatcherRemoval watcherRemoval, long now) {
+        calls.undo(watcherRemoval);
+        if (watchers.remove(watcherRemoval)) {
+            removeWatch(watcherRemoval, now);
         }
     }
 
-    private void removeWatch(Call.Undoing undoing, long now) {
-        boolean needed =
-                watchers.areAt(undoing.type(), undoing.path()) || calls.isWatching(undoing.type(), undoing.path());
+    private void removeWatch(Call.WatcherRemoval watcherRemoval, long now) {
+        boolean needed = watchers.hasWatchers(watcherRemoval.type(), watcherRemoval.path())
+                || calls.isWatching(watcherRemoval.type(), watcherRemoval.path());
         if (open && removesWatches && !needed) {
-            submit(undoing.removal(), now);
+            submit(watcherRemoval.removal(), now);
         }
     }
 
@@ -196,7 +196,7 @@ final class Exchange {
         open = false;
         features.reset();
         boolean closed = false;
-        for (Call<?> call : calls.lose(now + patienceMillis)) {
+        for (Call<?> call : calls.lose(now + connectionWaitMillis)) {
             if (call.operation == OpCode.CLOSE_SESSION) {
                 closed = true;
             } else {
@@ -210,24 +210,24 @@ final class Exchange {
     }
 
     /** Removes and returns the requests that have timed out waiting for a connection. */
-    List<Call<?>> takeImpatient(long now) {
-        return calls.takeImpatient(now);
+    List<Call<?>> takeTimedOut(long now) {
+        return calls.takeTimedOut(now);
     }
 
     /** Returns when the oldest unsent request times out, or {@link Long#MAX_VALUE} if there is none. */
-    long nextImpatient() {
-        Long patienceEnds = calls.firstPatienceEnds();
-        return patienceEnds == null ? Long.MAX_VALUE : patienceEnds + 1;
+    long nextTimeout() {
+        Long connectionDeadline = calls.firstDeadline();
+        return connectionDeadline == null ? Long.MAX_VALUE : connectionDeadline + 1;
     }
 
     /** Fails all pending requests because the session has ended. */
     void end() {
         open = false;
-        for (Call<?> call : calls.takeUnanswered()) {
+        for (Call<?> call : calls.takeOutstanding()) {
             if (call.operation != OpCode.CLOSE_SESSION) {
-                life.fail(call, !call.isRepeatable());
+                stateHolder.fail(call, !call.isRepeatable());
             }
         }
-        calls.takeUnsent().forEach(call -> life.fail(call, false));
+        calls.takeUnsent().forEach(call -> stateHolder.fail(call, false));
     }
 }

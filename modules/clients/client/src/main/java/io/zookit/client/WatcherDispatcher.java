@@ -10,12 +10,12 @@ import java.util.function.Consumer;
  * Registers and removes watchers as responses arrive, and dispatches events to them. Not thread-safe; used only by the
  * I/O thread.
  */
-final class Watchers {
+final class WatcherDispatcher {
     private final Watches watches = new Watches();
     private final ServerList servers;
     private final ClientSession.Callbacks callbacks;
 
-    Watchers(ServerList servers, ClientSession.Callbacks callbacks) {
+    WatcherDispatcher(ServerList servers, ClientSession.Callbacks callbacks) {
         this.servers = servers;
         this.callbacks = callbacks;
     }
@@ -25,7 +25,7 @@ final class Watchers {
         return watches.parts(bytesMax, lastZxid);
     }
 
-    boolean areAt(WatchType type, String path) {
+    boolean hasWatchers(WatchType type, String path) {
         return watches.contains(type, path);
     }
 
@@ -37,20 +37,20 @@ final class Watchers {
 
     /** Registers or removes watchers after a response. */
     void answered(Call<?> call, ErrorCode code) {
-        Call.Watching watching = call.watching;
+        Call.WatchRegistration watching = call.watching;
         if (watching != null && isSet(call, code)) {
             Watches.Kind kind = code == ErrorCode.OK ? watching.kind() : Watches.Kind.ABSENCE;
             watches.add(kind, watching.path(), watching.watcher());
         }
-        if (call.unwatching != null && code == ErrorCode.OK) {
-            remove(call.unwatching);
+        if (call.watchRemoval != null && code == ErrorCode.OK) {
+            remove(call.watchRemoval);
         }
     }
 
     /** Removes and notifies all matching watchers of a path. */
-    void remove(Call.Unwatching unwatching) {
-        watches.remove(unwatching.type(), unwatching.path())
-                .forEach((type, watchers) -> tell(watchers, type, unwatching.path(), WatchEvent.NO_ZXID));
+    void remove(Call.WatchRemoval watchRemoval) {
+        watches.remove(watchRemoval.type(), watchRemoval.path())
+                .forEach((type, watchers) -> dispatch(watchers, type, watchRemoval.path(), WatchEvent.NO_ZXID));
     }
 
     /**
@@ -58,8 +58,8 @@ final class Watchers {
      *
      * @return whether it was registered
      */
-    boolean remove(Call.Undoing undoing) {
-        return watches.remove(undoing.type(), undoing.path(), undoing.watcher());
+    boolean remove(Call.WatcherRemoval watcherRemoval) {
+        return watches.remove(watcherRemoval.type(), watcherRemoval.path(), watcherRemoval.watcher());
     }
 
     /** Decodes and dispatches a watch event. */
@@ -67,10 +67,10 @@ final class Watchers {
         WatchEvent.Type type = WatchEvent.Type.ofCode(body.readInt());
         body.readInt();
         String path = body.readRequiredString();
-        tell(watches.take(type, path), type, path, zxid);
+        dispatch(watches.take(type, path), type, path, zxid);
     }
 
-    private void tell(Set<Consumer<WatchEvent>> watchers, WatchEvent.Type type, String path, long zxid) {
+    private void dispatch(Set<Consumer<WatchEvent>> watchers, WatchEvent.Type type, String path, long zxid) {
         WatchEvent event = new WatchEvent(type, servers.toClient(path), zxid);
         watchers.forEach(watcher -> callbacks.later(() -> watcher.accept(event)));
     }

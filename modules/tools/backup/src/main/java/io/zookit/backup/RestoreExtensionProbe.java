@@ -10,8 +10,8 @@ import java.util.List;
  * Detects whether the connected server supports Zookit's protocol extensions for backup and restore
  * ({@link RestorePaths}). The client must have no chroot.
  */
-final class Extensions {
-    private Extensions() {}
+final class RestoreExtensionProbe {
+    private RestoreExtensionProbe() {}
 
     /** Returns the paths to read in one multiRead. There are several because an ACL may deny any one of them. */
     static List<String> probe() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the znodes that exist in the running ensemble but not in the earlier state that is being restored. Ephemeral
  * znodes and {@code /zookeeper} are ignored.
  */
-final class NewerZnodes {
+final class ExtraZnodeFinder {
     private static final int STATS_MAX = 1_000;
 
     private final RestoreTarget target;
@@ -30,7 +30,7 @@ final class NewerZnodes {
 
     private final Set<String> aboveEphemerals = new HashSet<>();
 
-    NewerZnodes(RestoreTarget target, Set<String> wanted) {
+    ExtraZnodeFinder(RestoreTarget target, Set<String> wanted) {
         this.target = target;
         this.wanted = wanted;
     }

@@ -15,31 +15,31 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Sends changes in order, batched into pipelined multis that stay well below the server's default request limit of 1 MB. */
-final class Transactions {
+final class TransactionBatcher {
     private static final int CHANGES_MAX = 500;
     private static final int BYTES_MAX = 256 * 1024;
-    private static final int UNANSWERED_MAX = 8;
+    private static final int IN_FLIGHT_MAX = 8;
     /** A larger change is sent alone. A create is split into create and setData, because its ACL could push it over the limit. */
-    static final int ALONE_BYTES = 1_000_000;
+    static final int UNBATCHED_BYTES = 1_000_000;
     /** The estimated overhead of a change, and of an ACL entry. */
     private static final int OTHER_BYTES = 64;
 
-    private record Sent(List<Change> changes, CompletableFuture<?> answer) {}
+    private record PendingMulti(List<Change> changes, CompletableFuture<?> response) {}
 
     private final Client client;
-    private final Deque<Sent> unanswered = new ArrayDeque<>();
+    private final Deque<PendingMulti> unanswered = new ArrayDeque<>();
     private List<Change> next = new ArrayList<>();
     private int bytes;
     private long done;
     private final String advice;
     private @Nullable ErrorCode failure;
 
-    Transactions(Client client) {
+    TransactionBatcher(Client client) {
         this(client, "Run the restore again with --overwrite.");
     }
 
     /** @param advice the sentence that ends the message about a rejected change */
-    Transactions(Client client, String advice) {
+    TransactionBatcher(Client client, String advice) {
         this.client = client;
         this.advice = advice;
     }
@@ -52,7 +52,7 @@ final class Transactions {
 
     void add(Change change) {
         int size = size(change);
-        if (size > ALONE_BYTES) {
+        if (size > UNBATCHED_BYTES) {
             addAlone(change);
             return;
         }
@@ -87,10 +87,10 @@ final class Transactions {
     /** Sets the ACLs of these creations after all earlier changes. A multi cannot contain setACL, so the requests are pipelined. */
     void setAcls(List<Change.Create> like) {
         send();
-        List<Sent> sent = new ArrayList<>();
+        List<PendingMulti> sent = new ArrayList<>();
         for (Change.Create each : like) {
             CompletableFuture<Stat> changed = client.setAccessList(each.path(), each.acl(), Client.ANY_VERSION);
-            sent.add(new Sent(List.of(each), changed));
+            sent.add(new PendingMulti(List.of(each), changed));
         }
         sent.forEach(this::await);
     }
@@ -112,9 +112,9 @@ final class Transactions {
         }
     }
 
-    private void send(List<Change> changes, CompletableFuture<?> answer) {
-        unanswered.add(new Sent(changes, answer));
-        if (unanswered.size() > UNANSWERED_MAX) {
+    private void send(List<Change> changes, CompletableFuture<?> response) {
+        unanswered.add(new PendingMulti(changes, response));
+        if (unanswered.size() > IN_FLIGHT_MAX) {
             awaitFirst();
         }
     }
@@ -123,9 +123,9 @@ final class Transactions {
         await(unanswered.remove());
     }
 
-    private void await(Sent sent) {
+    private void await(PendingMulti sent) {
         try {
-            Client.await(sent.answer());
+            Client.await(sent.response());
             done += sent.changes().size();
         } catch (ClientException failure) {
             String path = failure.path().isEmpty() ? sent.changes().get(0).path() : failure.path();

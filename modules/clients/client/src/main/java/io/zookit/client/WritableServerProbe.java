@@ -1,6 +1,6 @@
 package io.zookit.client;
 
-import io.zookit.client.AddressSelector.Place;
+import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.security.ClientSecurity;
 import io.zookit.client.security.Wire;
 import java.io.IOException;
@@ -18,29 +18,29 @@ import org.slf4j.LoggerFactory;
  * round-robin, with exponential backoff, using the four-letter command {@code isro}, which returns {@code rw} or
  * {@code ro}.
  */
-final class WritableSearch {
-    private static final Logger LOG = LoggerFactory.getLogger(WritableSearch.class);
+final class WritableServerProbe {
+    private static final Logger LOG = LoggerFactory.getLogger(WritableServerProbe.class);
 
-    private static final byte[] QUESTION = "isro".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] COMMAND = "isro".getBytes(StandardCharsets.US_ASCII);
     private static final String YES = "rw";
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LAST_PAUSE_MILLIS = 60_000;
-    private static final long ANSWER_PATIENCE_MILLIS = 1_000;
+    private static final long RESPONSE_TIMEOUT_MILLIS = 1_000;
 
     private final Selector selector;
     private final AddressSelector addresses;
     private final ClientSecurity security;
-    private final ByteBuffer answer = ByteBuffer.allocate(YES.length());
+    private final ByteBuffer response = ByteBuffer.allocate(YES.length());
 
     private @Nullable SocketChannel channel;
     private @Nullable Wire wire;
-    private boolean said;
-    private @Nullable Place asked;
-    private @Nullable Place found;
+    private boolean commandSent;
+    private @Nullable Endpoint probed;
+    private @Nullable Endpoint found;
     private long pause = FIRST_PAUSE_MILLIS;
     private long next;
 
-    WritableSearch(Selector selector, AddressSelector addresses, ClientSecurity security) {
+    WritableServerProbe(Selector selector, AddressSelector addresses, ClientSecurity security) {
         this.selector = selector;
         this.security = security;
         this.addresses = addresses;
@@ -62,8 +62,8 @@ final class WritableSearch {
      * {@code null}.
      */
     @Nullable
-    Place search(long now) {
-        Place writable = found;
+    Endpoint search(long now) {
+        Endpoint writable = found;
         if (writable != null) {
             found = null;
             return writable;
@@ -71,23 +71,23 @@ final class WritableSearch {
         if (now >= next) {
             stop();
             pause = Math.min(pause * 2, LAST_PAUSE_MILLIS);
-            next = now + Math.max(pause, ANSWER_PATIENCE_MILLIS);
-            ask();
+            next = now + Math.max(pause, RESPONSE_TIMEOUT_MILLIS);
+            probe();
         }
         return null;
     }
 
-    private void ask() {
+    private void probe() {
         try {
-            Place place = addresses.next();
+            Endpoint endpoint = addresses.next();
             SocketChannel opened = SocketChannel.open();
             channel = opened;
-            asked = place;
-            answer.clear();
+            probed = endpoint;
+            response.clear();
             opened.configureBlocking(false);
             opened.register(selector, SelectionKey.OP_CONNECT, this);
-            if (place.connect(opened)) {
-                connected(opened, place);
+            if (endpoint.connect(opened)) {
+                connected(opened, endpoint);
             }
         } catch (IOException unreachable) {
             failed(unreachable);
@@ -97,21 +97,21 @@ final class WritableSearch {
     /** Handles a readiness event of the probe's socket. */
     void ready(SelectionKey key) {
         SocketChannel ready = channel;
-        Place place = asked;
-        if (ready == null || place == null || !key.isValid()) {
+        Endpoint endpoint = probed;
+        if (ready == null || endpoint == null || !key.isValid()) {
             return;
         }
         try {
             Wire by = wire;
             if (by == null) {
                 if (ready.finishConnect()) {
-                    connected(ready, place);
+                    connected(ready, endpoint);
                 }
-            } else if (!said) {
-                say(ready, by);
-            } else if (by.read(answer) < 0 || !answer.hasRemaining()) {
-                if (new String(answer.array(), 0, answer.position(), StandardCharsets.US_ASCII).equals(YES)) {
-                    found = asked;
+            } else if (!commandSent) {
+                sendCommand(ready, by);
+            } else if (by.read(response) < 0 || !response.hasRemaining()) {
+                if (new String(response.array(), 0, response.position(), StandardCharsets.US_ASCII).equals(YES)) {
+                    found = probed;
                 }
                 stop();
             }
@@ -120,23 +120,24 @@ final class WritableSearch {
         }
     }
 
-    private void connected(SocketChannel to, Place place) throws IOException {
-        Wire made = security.wire(to, place.server().host(), place.server().port());
+    private void connected(SocketChannel to, Endpoint endpoint) throws IOException {
+        Wire made =
+                security.wire(to, endpoint.server().host(), endpoint.server().port());
         wire = made;
-        say(to, made);
+        sendCommand(to, made);
     }
 
-    private void say(SocketChannel to, Wire by) throws IOException {
-        if (by.agree()) {
+    private void sendCommand(SocketChannel to, Wire by) throws IOException {
+        if (by.handshake()) {
             // Four bytes always fit in the buffer of a new socket.
-            by.write(ByteBuffer.wrap(QUESTION));
-            said = true;
+            by.write(ByteBuffer.wrap(COMMAND));
+            commandSent = true;
         }
         to.register(selector, by.isFull() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ, this);
     }
 
     private void failed(IOException unreachable) {
-        LOG.debug("Cannot determine whether {} has a quorum", asked, unreachable);
+        LOG.debug("Cannot determine whether {} has a quorum", probed, unreachable);
         stop();
     }
 
@@ -145,7 +146,7 @@ final class WritableSearch {
         SocketChannel old = channel;
         channel = null;
         wire = null;
-        said = false;
+        commandSent = false;
         if (old != null) {
             try {
                 old.close();

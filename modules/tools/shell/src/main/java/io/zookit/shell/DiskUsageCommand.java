@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code du} command, which shows the znode count and data size of subtrees. */
 @Command(name = "du", description = "Shows the number of znodes and bytes in each subtree.")
-final class SizesCommand extends MoreCommand {
+final class DiskUsageCommand extends ExtendedCommand {
     @Parameters(arity = "0..1", paramLabel = "path", description = "The root of the subtree.")
     String path = "";
 
@@ -26,13 +26,13 @@ final class SizesCommand extends MoreCommand {
     int largest;
 
     /** The totals of one subtree. */
-    private static final class Sum {
+    private static final class Totals {
         private final String path;
         private final int depth;
         private long znodes;
         private long bytes;
 
-        Sum(String path, int depth) {
+        Totals(String path, int depth) {
             this.path = path;
             this.depth = depth;
         }
@@ -41,45 +41,45 @@ final class SizesCommand extends MoreCommand {
     @Override
     void run(Shell shell) {
         SubtreeWalk walk = SubtreeWalk.over(
-                shell.client(), shell.path(path.isEmpty() ? shell.place() : path), SubtreeWalk.Content.NONE);
+                shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.NONE);
         if (largest > 0) {
             printLargest(shell, walk);
             return;
         }
-        List<Sum> all = new ArrayList<>();
-        List<Sum> above = new ArrayList<>();
+        List<Totals> all = new ArrayList<>();
+        List<Totals> above = new ArrayList<>();
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
             above.subList(Math.min(node.depth(), above.size()), above.size()).clear();
             if (node.depth() <= depth) {
-                Sum sum = new Sum(node.path(), node.depth());
+                Totals sum = new Totals(node.path(), node.depth());
                 all.add(sum);
                 above.add(sum);
             }
-            for (Sum sum : above) {
+            for (Totals sum : above) {
                 sum.znodes++;
                 sum.bytes += length(node.stat());
             }
-            unreadable(shell, node);
+            printError(shell, node);
         }
-        all.sort(Comparator.<Sum>comparingInt(sum -> sum.depth)
+        all.sort(Comparator.<Totals>comparingInt(sum -> sum.depth)
                 .reversed()
                 .thenComparing(Comparator.comparingLong(sum -> -sum.bytes)));
         all.forEach(sum -> print(shell, sum.path, sum.bytes, sum.znodes));
     }
 
     private void printLargest(Shell shell, SubtreeWalk walk) {
-        PriorityQueue<Sum> most = new PriorityQueue<>(Comparator.comparingLong(sum -> sum.bytes));
+        PriorityQueue<Totals> most = new PriorityQueue<>(Comparator.comparingLong(sum -> sum.bytes));
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
-            Sum sum = new Sum(node.path(), 0);
+            Totals sum = new Totals(node.path(), 0);
             sum.bytes = length(node.stat());
             sum.znodes = 1;
             most.add(sum);
             if (most.size() > largest) {
                 most.remove();
             }
-            unreadable(shell, node);
+            printError(shell, node);
         }
         most.stream()
                 .sorted(Comparator.comparingLong(sum -> -sum.bytes))
