@@ -71,7 +71,7 @@ final class Core {
     private boolean abstains;
 
     /**
-     * Whether this server may vote despite {@code abstains} when too few servers have data and every voter has
+     * Whether this server may vote despite {@code abstains}, because too few servers have data and every voter has
      * responded.
      */
     private final boolean mayHelp;
@@ -482,10 +482,10 @@ final class Core {
     }
 
     /**
-     * Returns whether a vote proves that this server has lost its data. The sender is looking for a leader and has
-     * committed transactions, all older than this server's current epoch, while this server's log is empty. That epoch
-     * would have started with those transactions unless this server and the other participants had lost them, so
-     * everything they have agreed on since is void.
+     * Returns whether a vote proves that this server has lost its data. That is the case if this server's log is empty,
+     * while the sender is looking for a leader and has committed transactions that are all older than this server's
+     * current epoch. That epoch should have started with those transactions. Its participants must therefore have lost
+     * them, and the epoch is invalid.
      */
     boolean provesDataLoss(long serverId, ElectionNotification vote) {
         return mayHelp

@@ -274,10 +274,9 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Votes despite data loss when so many servers have lost their data that the others are no quorum. Waiting would
-     * not restore the data: once every voter has responded, the best history among them is the best that exists, and
-     * this server helps to elect its owner. While even one voter is missing, that voter may have a better history, and
-     * this server continues to abstain.
+     * Votes although this server has lost its data, if the servers that still have data are too few for a quorum. Once
+     * every voter has responded, no newer history can appear, so this server votes for the server with the newest one.
+     * While even one voter is missing, that voter may have a better history, and this server continues to abstain.
      *
      * @return whether this server has voted
      */
@@ -287,7 +286,7 @@ final class Looking extends ActiveRole {
         if (!core.mayHelp() || hung || hasVoted || !hasEveryVoterResponded()) {
             return false;
         }
-        // If the ensemble has no transactions yet, the epoch is the only criterion for yielding and helping.
+        // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
         boolean isDataHeard = ofRound.values().stream().anyMatch(received -> received.zxid() > 0);
         Vote best = null;
         for (ElectionNotification received : ofRound.values()) {

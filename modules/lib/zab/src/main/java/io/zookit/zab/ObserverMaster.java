@@ -127,7 +127,10 @@ final class ObserverMaster implements BroadcastState {
         }
     }
 
-    /** An observer that comes from a faster server waits until this one has caught up, because it must not truncate committed transactions. */
+    /**
+     * Synchronizes an observer. If the observer is ahead of this server, it waits until this server has caught up,
+     * because committed transactions must not be truncated.
+     */
     private void synchronizeUnlessAhead(Learner observer) {
         long last = observer.lastZxid();
         if (last <= committedZxid || Zxid.epoch(last) < epoch || Zxid.counter(last) == 0) {

@@ -187,8 +187,8 @@ final class Takeover {
     }
 
     /**
-     * Rolls all members back. Returns true only if the operator reverses the direction again and all end up as the
-     * target kind.
+     * Rolls all members back. Returns true only if the operator then resumes the migration and all members end up as
+     * the target kind.
      */
     private boolean hasTurnedRoundTwice(ServerKind target) {
         if (run(target.other())) {

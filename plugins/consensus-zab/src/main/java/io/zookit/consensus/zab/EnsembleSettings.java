@@ -48,7 +48,7 @@ record EnsembleSettings(
     private static final int HISTORY_HEAP_SHARE = 128;
     private static final int LINK_HEAP_SHARE = 16;
 
-    /** Leaves room for a few of the largest transactions. */
+    /** Large enough for a few transactions of the maximum size. */
     private static final long LINK_BYTES_MIN = 16 << 20;
 
     static final Setting MEMBERS = new Setting(
