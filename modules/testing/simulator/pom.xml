@@ -70,7 +70,7 @@
             <scope>compile</scope>
         </dependency>
 
-        <!-- The storages of the simulated servers, found by the service loader. -->
+        <!-- The plugins of the simulated servers, found by the service loader. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-storage-mapdb</artifactId>
@@ -86,6 +86,12 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-session-buckets</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-protocol-keeper</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>

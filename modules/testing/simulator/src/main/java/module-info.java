@@ -18,6 +18,7 @@ module io.zookit.simulator {
 
     exports io.zookit.simulator;
 
+    uses io.zookit.spi.protocol.ProtocolExtensionProvider;
     uses io.zookit.spi.session.SessionExpiryProvider;
     uses io.zookit.spi.storage.StorageProvider;
 }

@@ -107,7 +107,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         if (closing) {
             return;
         }
-        if (client == FollowingClient.NUMBER) {
+        if (client == FollowingClient.NUMBER || KeeperScenario.hasClient(client)) {
             byte[] copy = new byte[bytes.remaining()];
             bytes.duplicate().get(copy);
             line.send(false, new ClientFrame.Raw(copy));

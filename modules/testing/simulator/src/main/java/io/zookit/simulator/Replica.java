@@ -66,7 +66,7 @@ final class Replica {
                 expiry,
                 List.of(access),
                 List.of(access),
-                List.of(),
+                KeeperScenario.extensions(world, server),
                 server.clock(),
                 dice(chance.any(), world.options.hashSalt()),
                 role -> task -> {

@@ -16,6 +16,7 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -116,6 +117,14 @@ final class SimulatedConsensus implements EnsembleConsensus {
             world.trace(server.id(), "reconfiguration refused", refused.error().code(), 0);
         }
         return answer;
+    }
+
+    @Override
+    public void publishAttributes(Map<String, String> attributes) {
+        // Attributes cause additional messages, which would change the traces of recorded seeds.
+        if (KeeperScenario.isPartOf(world.options)) {
+            member.publishAttributes(attributes);
+        }
     }
 
     @Override

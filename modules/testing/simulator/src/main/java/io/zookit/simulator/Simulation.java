@@ -44,6 +44,7 @@ public final class Simulation {
     private final CrashForks forks;
     private final MajorityLoss majorityLoss;
     private final Failovers failovers;
+    private final KeeperScenario keeper;
     private boolean majorityLost;
     private long steps;
 
@@ -63,6 +64,7 @@ public final class Simulation {
         forks = new CrashForks(world);
         majorityLoss = new MajorityLoss(world);
         failovers = new Failovers(world);
+        keeper = new KeeperScenario(world);
     }
 
     /**
@@ -140,6 +142,7 @@ public final class Simulation {
         failovers.start();
         follower.start();
         recipes.start();
+        keeper.start();
         while (steps < options.steps()) {
             step();
         }
@@ -199,6 +202,7 @@ public final class Simulation {
         // Writes to servers without data would start a second history, but the other invariants assume a single one.
         clients.forEach(SimulatedClient::leave);
         follower.leave();
+        keeper.leave();
         // A server that has just synchronized must first record that. Until then it does not vote, and it may be the
         // only server with data.
         runFor(SETTLING_MICROS);
@@ -281,11 +285,12 @@ public final class Simulation {
      */
     private void rest() {
         clients.forEach(SimulatedClient::retire);
+        keeper.retire();
         long until = world.agenda.nowMicros() + REST_MICROS_MAX;
         while (!isAtRest()) {
             if (world.agenda.nowMicros() > until) {
                 throw new Violation(
-                        clients.stream().allMatch(SimulatedClient::isDone) ? "L2" : "L5",
+                        clients.stream().allMatch(SimulatedClient::isDone) && keeper.isDone() ? "L2" : "L5",
                         "the servers do not come to rest: "
                                 + world.servers.stream().map(this::state).toList() + " clients wait for "
                                 + clients.stream()
@@ -303,7 +308,7 @@ public final class Simulation {
                 return false;
             }
         }
-        if (!follower.isDone() || !recipes.isDone()) {
+        if (!follower.isDone() || !recipes.isDone() || !keeper.isDone()) {
             return false;
         }
         long newest = world.checkers.history().lastZxid();

@@ -3,6 +3,7 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.zookit.simulator.mistake.KeeperMistakes;
 import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.Mutant;
 import io.zookit.simulator.mistake.RecipeMistakes;
@@ -48,9 +49,10 @@ class MutantsTest {
         Matcher row = Pattern.compile("`" + mutant + "` \\| ([0-9]+) \\|").matcher(page());
         LongStream known =
                 FIRST_SEED == 1 && row.find() ? LongStream.of(Long.parseLong(row.group(1))) : LongStream.empty();
+        long first = KeeperMistakes.has(mutant) ? Math.max(FIRST_SEED, KeeperScenario.FIRST_SEED) : FIRST_SEED;
         return LongStream.concat(
                         known,
-                        LongStream.iterate(FIRST_SEED, seed -> seed + 1)
+                        LongStream.iterate(first, seed -> seed + 1)
                                 .filter(seed -> mayShow(mutant, SimulationOptions.of(seed, STEPS)))
                                 .limit(SEEDS_MAX))
                 .toArray();
@@ -58,6 +60,9 @@ class MutantsTest {
 
     /** Two mistakes take a rare chain of events. Seeds that leave out one of its parts do not count for them. */
     private static boolean mayShow(Mutant mutant, SimulationOptions options) {
+        if (KeeperMistakes.has(mutant)) {
+            return KeeperScenario.isPartOf(options);
+        }
         boolean dataLost = options.faults().contains(SimulationOptions.Fault.WIPE);
         return switch (mutant) {
             case UNSYNCED_NOT_NOTED -> dataLost;

@@ -5,6 +5,7 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import io.zookit.zab.Membership;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -39,7 +40,7 @@ public final class Checkers {
             LongSupplier nowMicros) {
         leases = new LeaseChecker(nowMicros);
         members = new CommittedMemberships(first);
-        all = List.of(
+        all = new ArrayList<>(List.of(
                 new LeadershipChecker(),
                 new PromiseChecker(),
                 new ContiguityChecker(history),
@@ -60,7 +61,12 @@ public final class Checkers {
                 new UnreadChecker(unreadBytesMax),
                 changes,
                 leases,
-                expiry);
+                expiry));
+    }
+
+    /** Adds the checker of an optional scenario. Must be called before the first event. */
+    public void add(Checker checker) {
+        all.add(checker);
     }
 
     /** Passes an event to all checkers. */

@@ -22,6 +22,7 @@ final class EditedServer extends ClassLoader {
             "tree", List.of("io.zookit.tree.", OPERATION, MONITORING, PIPELINE, SIMULATOR),
             "operation", List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR),
             "pipeline", List.of(PIPELINE, SIMULATOR),
+            "protocol-keeper", List.of("io.zookit.protocol.keeper."),
             "zab", List.of("io.zookit.zab.", "io.zookit.ensemble.", SIMULATOR),
             "ensemble", List.of("io.zookit.ensemble.", SIMULATOR));
 

@@ -60,6 +60,7 @@ public final class MistakenServers {
         edits.addAll(MemberMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(ChangeStreamMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(RecipeMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(KeeperMistakes.edits().getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

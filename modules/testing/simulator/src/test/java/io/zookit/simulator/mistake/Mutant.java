@@ -183,4 +183,15 @@ public enum Mutant {
     VERSION_IGNORED,
     /** The suffix of a sequential znode is the number of children. */
     SUFFIX_FROM_CHILD_COUNT,
+
+    // ClickHouse Keeper's operations.
+
+    /** A try-remove deletes a znode that has another version. */
+    TRY_REMOVE_IGNORES_THE_VERSION,
+    /** A filtered list does not set the requested watch. */
+    FILTERED_LIST_SETS_NO_WATCH,
+    /** A recursive remove does not see children whose creation is not yet committed. */
+    RECURSIVE_REMOVE_MISSES_PROPOSED_CHILDREN,
+    /** A follower forwards an extended write to a leader that lacks the plugin. */
+    EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
 }

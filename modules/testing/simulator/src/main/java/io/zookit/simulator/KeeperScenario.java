@@ -1,0 +1,88 @@
+package io.zookit.simulator;
+
+import io.zookit.model.Check;
+import io.zookit.simulator.keeper.KeeperChecker;
+import io.zookit.simulator.world.RandomStream;
+import io.zookit.spi.protocol.ProtocolExtension;
+import io.zookit.spi.protocol.ProtocolExtensionProvider;
+import io.zookit.tck.PluginUnderTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+
+/**
+ * Adds the {@code protocol-keeper} plugin to the servers, and clients that use its operations (invariant I30). In some
+ * runs, servers gain or lose the plugin when they restart, as in a rolling upgrade or downgrade.
+ */
+final class KeeperScenario {
+    /** The first seed with this scenario. Lower seeds run without the plugin, so recorded seeds keep their traces. */
+    static final long FIRST_SEED = 200_000_000;
+
+    private static final int SEED_INTERVAL = 4;
+    private static final int FIRST_CLIENT = 90;
+    private static final int CLIENTS = 3;
+    private static final int MIXED_RUNS_PERCENT = 30;
+    private static final int STARTS_WITHOUT_PLUGIN_PERCENT = 25;
+
+    private final List<KeeperClient> clients = new ArrayList<>();
+
+    KeeperScenario(World world) {
+        if (isPartOf(world.options)) {
+            KeeperChecker checker = new KeeperChecker(event -> world.trace(FIRST_CLIENT, event, 0, 0));
+            world.checkers.add(checker);
+            for (int i = 0; i < CLIENTS; i++) {
+                clients.add(new KeeperClient(world, FIRST_CLIENT + i, checker));
+            }
+        }
+    }
+
+    /** Returns whether a run has this scenario. Most do not, so that it takes few steps from the other workloads. */
+    static boolean isPartOf(SimulationOptions options) {
+        return options.seed() >= FIRST_SEED && options.seed() % SEED_INTERVAL == 0;
+    }
+
+    /** Returns whether a client number belongs to this scenario. */
+    static boolean hasClient(int number) {
+        return number >= FIRST_CLIENT && number < FIRST_CLIENT + CLIENTS;
+    }
+
+    /** Creates the protocol extensions of a server that is starting. */
+    static List<ProtocolExtension> extensions(World world, SimulatedServer server) {
+        if (!isPartOf(world.options)) {
+            return List.of();
+        }
+        RandomStream mixed = world.chance.named("keeper plugins");
+        if (mixed.percent(MIXED_RUNS_PERCENT)
+                && mixed.named(server.id() + "/" + server.incarnation()).percent(STARTS_WITHOUT_PLUGIN_PERCENT)) {
+            world.trace(server.id(), "keeper plugin absent", 0, 0);
+            return List.of();
+        }
+        List<ProtocolExtension> extensions = new ArrayList<>();
+        // A mutation test supplies the recompiled plugin through the context class loader.
+        for (ProtocolExtensionProvider provider : ServiceLoader.load(ProtocolExtensionProvider.class)) {
+            extensions.add(PluginUnderTest.create(provider, Map.of()));
+        }
+        Check.state(!extensions.isEmpty(), "the protocol-keeper plugin is on the class path");
+        return extensions;
+    }
+
+    void start() {
+        clients.forEach(KeeperClient::start);
+    }
+
+    /** Stops issuing requests. Outstanding ones still complete. */
+    void retire() {
+        clients.forEach(KeeperClient::retire);
+    }
+
+    /** Disconnects the clients permanently. */
+    void leave() {
+        clients.forEach(KeeperClient::leave);
+    }
+
+    /** Returns whether every request has completed or lost its connection. */
+    boolean isDone() {
+        return clients.stream().allMatch(KeeperClient::isDone);
+    }
+}
