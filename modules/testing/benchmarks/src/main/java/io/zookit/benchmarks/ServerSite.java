@@ -11,9 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.NavigableSet;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +25,6 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
     /** Keeps idle sessions alive while thousands of others are opened, even on a slow machine. */
     static final Map<String, String> LONG_SESSIONS = Map.of("maxSessionTimeout", "600000");
 
-    private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.[0-9a-f]+");
 
     /** Creates a site under {@code parent}, which also selects the disk. */
     static ServerSite below(Path parent) throws IOException {
@@ -79,13 +76,9 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         }
     }
 
-    /** Returns the names of the existing snapshots. */
-    Set<String> snapshots() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(SNAPSHOT.asMatchPredicate())
-                    .collect(Collectors.toSet());
-        }
+    /** Returns the zxids of the completed snapshots. */
+    NavigableSet<Long> snapshots() throws IOException {
+        return SnapshotFiles.completed(directory.resolve("data"));
     }
 
     @Override

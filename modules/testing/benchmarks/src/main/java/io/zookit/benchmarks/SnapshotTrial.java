@@ -6,6 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Measures the effect of snapshots on clients. Two servers of the same kind hold the same znodes and are measured
@@ -14,19 +18,29 @@ import java.util.Map;
 final class SnapshotTrial {
     private static final Scenario LOADED = Scenario.parse("set-100");
     private static final Scenario MEASURED = Scenario.parse("set-100-8x4");
-    private static final Map<String, String> ALWAYS = Map.of("snapCount", "20000");
+    private static final String SNAP_COUNT = "5000";
+    private static final Map<String, String> ALWAYS = Map.of("snapCount", SNAP_COUNT);
     private static final Map<String, String> NEVER = Map.of("snapCount", "2000000000");
-    private static final Duration WARM_UP = Duration.ofSeconds(2);
+    private static final Pattern ZXID = Pattern.compile("Zxid: 0x([0-9a-f]+)");
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final int LOOKS_MAX = 240;
     /** A server is idle when it uses less than this fraction of a core. */
     private static final double RESTING_SHARE = 0.1;
 
     private static final String HEADER = """
-            | server | snapshots | set/s | p99.9 ms | worst set ms |
-            |---|---:|---:|---:|---:|
+            | server | snapCount | set/s | p99.9 ms | worst set ms | snapshots completed | transactions to replay | most | restart ms |
+            |---|---:|---:|---:|---:|---:|---:|---:|---:|
             """;
-    private static final String ROW = "| %s | %d | %,.0f | %.1f | %.1f |%n";
+    private static final String ROW = "| %s | %s | %,.0f | %.1f | %.1f | %d | %,.0f | %,d | %,.0f |%n";
+    private static final String LEGEND = """
+
+            snapshots completed: the total of all rounds, counting only those that finished while the load was running.
+            transactions to replay: the log after the newest completed snapshot at the end of a round; median and maximum.
+            restart: from the launch to the first response, after a kill at the end of one more round.
+            """;
+
+    /** The result of one round, with the snapshots that it completed and the transactions logged after the newest. */
+    private record Round(LoadResult load, int snapshots, long transactionsToReplay) {}
 
     private final BenchmarkOptions options;
     private final PrintStream progress;
@@ -47,7 +61,7 @@ final class SnapshotTrial {
                 text.append(rows(command, without, with));
             }
         }
-        return text.toString();
+        return text.append(LEGEND).toString();
     }
 
     private String rows(ServerCommand command, ServerSite without, ServerSite with)
@@ -56,26 +70,54 @@ final class SnapshotTrial {
                 ServerProcess taking = ServerProcess.start(command, with)) {
             for (ServerProcess server : List.of(plain, taking)) {
                 server.under(() -> LoadDriver.load(plan(server, LOADED)));
-                window(server);
+                measure(server);
+                awaitRest(server);
             }
-            int plainBefore = without.snapshots().size();
-            int takingBefore = with.snapshots().size();
-            List<LoadResult> ofPlain = new ArrayList<>();
-            List<LoadResult> ofTaking = new ArrayList<>();
+            List<Round> ofPlain = new ArrayList<>();
+            List<Round> ofTaking = new ArrayList<>();
             for (int round = 1; round <= options.rounds(); round++) {
-                ofPlain.add(window(plain));
-                ofTaking.add(window(taking));
+                ofPlain.add(round(plain, without));
+                ofTaking.add(round(taking, with));
             }
-            return row(command, without.snapshots().size() - plainBefore, ofPlain)
-                    + row(command, with.snapshots().size() - takingBefore, ofTaking);
+            return row(command, "unlimited", ofPlain, restartMillis(command, plain, without))
+                    + row(command, SNAP_COUNT, ofTaking, restartMillis(command, taking, with));
         }
     }
 
-    private LoadResult window(ServerProcess server) throws IOException, InterruptedException {
-        LoadResult result = server.under(() -> LoadDriver.measure(plan(server, MEASURED)));
-        progress.printf("%s: %s%n", server.name(), result);
+    private LoadResult measure(ServerProcess server) throws IOException {
+        return server.under(() -> LoadDriver.measure(plan(server, MEASURED)));
+    }
+
+    private Round round(ServerProcess server, ServerSite site) throws IOException, InterruptedException {
+        Set<Long> before = site.snapshots();
+        LoadResult load = measure(server);
+        NavigableSet<Long> snapshots = site.snapshots();
+        long toReplay = lastZxid(server) - (snapshots.isEmpty() ? 0 : snapshots.last());
+        snapshots.removeAll(before);
+        Round round = new Round(load, snapshots.size(), toReplay);
+        progress.printf("%s: %s%n", server.name(), round);
         awaitRest(server);
-        return result;
+        return round;
+    }
+
+    private static long lastZxid(ServerProcess server) throws IOException {
+        String status = FourLetterClient.ask(server.address(), "srvr");
+        Matcher zxid = ZXID.matcher(status);
+        if (!zxid.find()) {
+            throw new IOException(server.name() + " reports no zxid: " + status);
+        }
+        return Long.parseUnsignedLong(zxid.group(1), 16);
+    }
+
+    private double restartMillis(ServerCommand command, ServerProcess server, ServerSite site)
+            throws IOException, InterruptedException {
+        measure(server);
+        server.kill();
+        long launched = System.nanoTime();
+        ServerProcess restarted = ServerProcess.start(command, site);
+        double millis = (System.nanoTime() - launched) / 1e6;
+        restarted.kill();
+        return millis;
     }
 
     /** Waits until the server is idle, so that its last snapshot does not overlap the other server's window. */
@@ -93,15 +135,19 @@ final class SnapshotTrial {
     private LoadPlan plan(ServerProcess server, Scenario scenario) {
         int znodesPerConnection = Math.max(1, options.znodes() / LOADED.connections());
         return new LoadPlan(
-                server.addresses(), server.processes(), scenario, 0, znodesPerConnection, WARM_UP, options.measured());
+                server.addresses(), server.processes(), scenario, 0, znodesPerConnection, Duration.ZERO, options.measured());
     }
 
-    private static String row(ServerCommand command, int snapshots, List<LoadResult> results) {
+    private static String row(ServerCommand command, String snapCount, List<Round> rounds, double restartMillis) {
         return ROW.formatted(
                 command.name(),
-                snapshots,
-                Median.of(results, LoadResult::throughput),
-                Median.of(results, LoadResult::p999Micros) / 1_000,
-                Median.of(results, LoadResult::worstMicros) / 1_000);
+                snapCount,
+                Median.of(rounds, round -> round.load.throughput()),
+                Median.of(rounds, round -> round.load.p999Micros()) / 1_000,
+                Median.of(rounds, round -> round.load.worstMicros()) / 1_000,
+                rounds.stream().mapToInt(Round::snapshots).sum(),
+                Median.of(rounds, Round::transactionsToReplay),
+                rounds.stream().mapToLong(Round::transactionsToReplay).max().orElseThrow(),
+                restartMillis);
     }
 }

@@ -1,0 +1,61 @@
+package io.zookit.benchmarks;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the completed snapshots in the data directory of Zookit or Apache ZooKeeper, while the server is running. */
+final class SnapshotFiles {
+    private static final Pattern NAME = Pattern.compile("snapshot\\.([0-9a-f]{1,16})");
+    private static final String APACHE_MAGIC = "ZKSN";
+    private static final String APACHE_END = "\0\0\0\1/";
+
+    private SnapshotFiles() {}
+
+    /** Returns the zxids of the completed snapshots in the subdirectories of {@code dataDir}. */
+    static NavigableSet<Long> completed(Path dataDir) throws IOException {
+        NavigableSet<Long> zxids = new TreeSet<>();
+        for (Path directory : list(dataDir)) {
+            for (Path file : Files.isDirectory(directory) ? list(directory) : List.<Path>of()) {
+                Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+                if (name.matches() && isComplete(file)) {
+                    zxids.add(Long.parseUnsignedLong(name.group(1), 16));
+                }
+            }
+        }
+        return zxids;
+    }
+
+    /** Zookit renames a snapshot when it is complete. Apache writes it under its final name and ends it with a marker. */
+    private static boolean isComplete(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            long size = channel.size();
+            return size >= APACHE_END.length()
+                    && (!hasAt(channel, 0, APACHE_MAGIC) || hasAt(channel, size - APACHE_END.length(), APACHE_END));
+        } catch (NoSuchFileException purged) {
+            return false;
+        }
+    }
+
+    private static boolean hasAt(FileChannel channel, long position, String text) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(text.length());
+        channel.read(bytes, position);
+        return bytes.flip().equals(StandardCharsets.US_ASCII.encode(text));
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}
