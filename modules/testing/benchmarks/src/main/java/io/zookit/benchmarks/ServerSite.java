@@ -25,7 +25,6 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
     /** Keeps idle sessions alive while thousands of others are opened, even on a slow machine. */
     static final Map<String, String> LONG_SESSIONS = Map.of("maxSessionTimeout", "600000");
 
-
     /** Creates a site under {@code parent}, which also selects the disk. */
     static ServerSite below(Path parent) throws IOException {
         Path directory =

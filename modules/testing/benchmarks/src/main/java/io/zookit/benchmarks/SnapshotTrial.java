@@ -135,7 +135,13 @@ final class SnapshotTrial {
     private LoadPlan plan(ServerProcess server, Scenario scenario) {
         int znodesPerConnection = Math.max(1, options.znodes() / LOADED.connections());
         return new LoadPlan(
-                server.addresses(), server.processes(), scenario, 0, znodesPerConnection, Duration.ZERO, options.measured());
+                server.addresses(),
+                server.processes(),
+                scenario,
+                0,
+                znodesPerConnection,
+                Duration.ZERO,
+                options.measured());
     }
 
     private static String row(ServerCommand command, String snapCount, List<Round> rounds, double restartMillis) {

@@ -59,6 +59,19 @@ class BenchmarkOptionsTest {
         assertEquals(List.of("run", "{config}", "now"), options.servers().get(0).words());
     }
 
+    @Test
+    void theSummaryIncludesTheNullServerAndAcceptsOtherDistributions() {
+        assertEquals(List.of("zookit", "apache", "null"), names(parse("--all")));
+        BenchmarkOptions options =
+                parse("--all", "--distribution", "old=/old", "--servers", "old,null", "--only", "watches,sessions@3");
+        assertEquals(List.of("old", "null"), names(options));
+        assertEquals("/old/bin/zkServer.sh", options.servers().get(0).words().get(0));
+        assertEquals(
+                List.of("watches", "sessions@3"),
+                options.rows().stream().map(SummaryRow::name).toList());
+        assertEquals(5, options.rounds());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
