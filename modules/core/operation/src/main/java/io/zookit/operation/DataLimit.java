@@ -8,6 +8,8 @@ import io.zookit.tree.HeapLayout;
 import io.zookit.tree.PendingTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the limit on the heap memory used by znodes and sessions ({@code limits.dataBytes}), so that no voter runs
@@ -49,6 +51,20 @@ public final class DataLimit {
     public record Budget(long bytes, HeapLayout layout) {
         private long reserveBytes() {
             return bytes / RESERVE_DIVISOR;
+        }
+
+        // Written by hand because the first call of a record's generated equals adds 20 ms or more to startup.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Budget that
+                    && bytes == that.bytes
+                    && layout.compressedReferences() == that.layout.compressedReferences()
+                    && layout.regionBytes() == that.layout.regionBytes();
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(bytes, layout.compressedReferences(), layout.regionBytes());
         }
     }
 

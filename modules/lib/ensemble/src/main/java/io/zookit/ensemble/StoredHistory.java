@@ -10,6 +10,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.zab.EmptyVote;
+import io.zookit.zab.FirstWrite;
 import io.zookit.zab.History;
 import io.zookit.zab.HistoryOrigin;
 import io.zookit.zab.StoredState;
@@ -131,7 +132,8 @@ public final class StoredHistory {
      */
     boolean hasWrittenZnodes() {
         long committed = committedZxid();
-        return WrittenZnodes.areIn(storage, committed == StoredState.UNMARKED ? Long.MAX_VALUE : committed);
+        long firstWrite = WrittenZnodes.firstWriteZxid(storage);
+        return firstWrite != FirstWrite.NO_ZXID && (committed == StoredState.UNMARKED || firstWrite <= committed);
     }
 
     /** Durably saves the commit floor and the origin of the history. */

@@ -68,22 +68,6 @@ final class WrittenZnodes implements SnapshotSink {
     }
 
     /**
-     * Returns whether a storage contains a client write.
-     *
-     * @param throughZxid the last log record to consider
-     */
-    static boolean areIn(Storage storage, long throughZxid) {
-        try (LogReader reader = storage.log().read(0)) {
-            while (reader.next() && reader.zxid() <= throughZxid) {
-                if (FirstWrite.isWrite(reader.record())) {
-                    return true;
-                }
-            }
-        }
-        return storage.snapshots().zxids().stream().anyMatch(zxid -> areInSnapshot(storage, zxid));
-    }
-
-    /**
      * Returns an upper bound for the zxid of the first write in a storage, or {@link FirstWrite#NO_ZXID}. It reads the newest snapshot and the log
      * after it only up to the first write.
      */
@@ -108,12 +92,6 @@ final class WrittenZnodes implements SnapshotSink {
             }
         }
         return FirstWrite.NO_ZXID;
-    }
-
-    private static boolean areInSnapshot(Storage storage, long zxid) {
-        WrittenZnodes written = new WrittenZnodes(null);
-        written.scan(storage, zxid);
-        return written.found();
     }
 
     /** Reads a snapshot up to its first write. Returns false if it was not read to its end; recovery skips a corrupt snapshot as well. */

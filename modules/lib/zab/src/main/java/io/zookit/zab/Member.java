@@ -1,6 +1,8 @@
 package io.zookit.zab;
 
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server of an ensemble, as defined by a {@code server.N} line.
@@ -25,6 +27,22 @@ public record Member(long id, List<Address> addresses, boolean voter, String cli
         this(id, addresses, voter, client, "");
     }
 
+    // Written by hand because the first call of a record's generated equals adds 20 ms or more to startup.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Member that
+                && id == that.id
+                && addresses.equals(that.addresses)
+                && voter == that.voter
+                && client.equals(that.client)
+                && secureClient.equals(that.secureClient);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(id, addresses, voter, client, secureClient);
+    }
+
     /**
      * An address at which other members can reach a member.
      *
@@ -32,5 +50,18 @@ public record Member(long id, List<Address> addresses, boolean voter, String cli
      * @param quorumPort the port on which the member accepts learners while it leads
      * @param electionPort the port on which the member accepts election connections in every role
      */
-    public record Address(String host, int quorumPort, int electionPort) {}
+    public record Address(String host, int quorumPort, int electionPort) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Address that
+                    && host.equals(that.host)
+                    && quorumPort == that.quorumPort
+                    && electionPort == that.electionPort;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(host, quorumPort, electionPort);
+        }
+    }
 }

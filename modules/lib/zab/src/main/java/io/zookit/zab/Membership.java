@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -164,5 +165,20 @@ public record Membership(
     /** Returns a copy with another version. */
     public Membership withVersion(long version) {
         return new Membership(version, members, groups, weights);
+    }
+
+    // Written by hand because the first call of a record's generated equals adds 20 ms or more to startup.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Membership that
+                && version == that.version
+                && members.equals(that.members)
+                && groups.equals(that.groups)
+                && weights.equals(that.weights);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(version, members, groups, weights);
     }
 }
