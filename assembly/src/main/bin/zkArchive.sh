@@ -43,7 +43,7 @@ if ! (set -C && echo $$ > "$busy") 2> /dev/null; then
 fi
 work="$(mktemp -d)"
 new="$archive.new"
-trap 'rm -rf "$work" "$new" "$busy" "$ZOOKEEPER_PREFIX/client-classes.jsa.new"' EXIT
+trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX/client-classes.jsa.new"' EXIT
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
 sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
   "$ZOOCFG" > "$work/zoo.cfg"
@@ -80,16 +80,17 @@ for flag in "${user_flags[@]}"; do
   esac
 done
 
-rm -f "$new"
+rm -f "$new" "$new".*
 : > "$work/output"
 # What the files of the configuration directory say has been read above. The temporary directory has none of them, so nothing of this is
 # taken back.
-export JVMFLAGS="$JVMFLAGS -XX:ArchiveClassesAtExit=$new -Xlog:cds=off -Xlog:cds+dynamic=off" SERVER_JVMFLAGS="" ZK_SERVER_HEAP=256
+export JVMFLAGS SERVER_JVMFLAGS="" ZK_SERVER_HEAP=256
 export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CONSOLE,ROLLINGFILE ZOO_CLASS_ARCHIVE=none JMXDISABLE=true
 export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
 unset ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
-"$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
+JVMFLAGS="$JVMFLAGS -XX:DumpLoadedClassList=$new.list -Xlog:class+load=debug:file=$new.log:none:filecount=0" \
+  "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
 server=$!
 tenths=0
 until grep -q 'ready: ' "$work/output"; do
@@ -115,8 +116,43 @@ printf '%s\n' "create /archive" "set /archive data" "delete /archive" |
   JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
 kill "$server"
 wait "$server"
-if [ ! -f "$new" ]; then
+
+# Java 17 omits the classes of plugin class loaders from the class list. An entry for such a class must name its jar and the ids of its
+# supertypes, so this function rebuilds the list from the class loading log, which has two lines for each class:
+#   NAME source: URL
+#    klass: ADDRESS super: ADDRESS [interfaces: ADDRESS...] loader: ...
+list_with_plugin_classes() {
+  awk '
+    FNR == NR { if (/^@/) lambdas = lambdas $0 "\n"; else listed[$1] = 1; next }
+    $2 == "source:" { name = $1; gsub(/\./, "/", name); source = $3; next }
+    $1 == "klass:" {
+      delete ids[$2]
+      if (name in id) { ids[$2] = id[name]; next }
+      entry = name " id: " (count + 1)
+      if (!(name in listed)) {
+        if (!index($0, "jdk/internal/loader/Loader") || source !~ /^file:[^%]*\.jar$/) next
+        for (i = 3; i < NF && $i != "loader:"; i++) {
+          if ($i ~ /:$/) entry = entry " " $i; else if ($i in ids) entry = entry " " ids[$i]; else next
+        }
+        sub(/^file:(\/\/)?/, "", source)
+        entry = entry " source: " source
+      }
+      ids[$2] = id[name] = ++count
+      print entry
+    }
+    END { printf "%s", lambdas }' "$new.list" "$new.log"
+}
+# A static archive, unlike a dynamic one, also holds heap objects and method handle classes, which saves a tenth of the CPU time of startup.
+dump() {
+  JVMFLAGS="$JVMFLAGS -Xshare:dump -XX:SharedClassListFile=$1 -XX:SharedArchiveFile=$new" \
+    "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 && [ -f "$new" ]
+}
+dump_with_plugin_classes() {
+  [ "$JAVA_FEATURE_VERSION" -eq 17 ] && list_with_plugin_classes > "$new.all" && dump "$new.all"
+}
+if ! dump_with_plugin_classes && ! dump "$new.list"; then
   echo "no archive: Java could not write $new" >&2
+  tail -n 20 "$work/output" >&2
   exit 1
 fi
 # Root may make it for a server of another user, and with a umask of its own.

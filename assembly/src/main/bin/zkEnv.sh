@@ -99,19 +99,21 @@ else
   exit 1
 fi
 
-# Fills JAVA_FEATURE_VERSION. The release file beside the real bin/java names the version without starting a JVM.
+# Fills JAVA_FEATURE_VERSION and, if it is known, JAVA_RELEASE. The release file beside the real bin/java names the version without starting a JVM.
 read_java_version() {
   local real="$JAVA" line
   if [ -L "$JAVA" ]; then
     real="$(readlink -f "$JAVA" 2> /dev/null || echo "$JAVA")"
   fi
   JAVA_FEATURE_VERSION=""
+  JAVA_RELEASE=""
   if [ -r "${real%/*/*}/release" ]; then
     while IFS= read -r line; do
       case "$line" in
         'JAVA_VERSION="'*)
           line="${line#*\"}"
           JAVA_FEATURE_VERSION="${line%%[!0-9]*}"
+          JAVA_RELEASE="${line%%[!0-9.]*}"
           ;;
       esac
     done < "${real%/*/*}/release"
@@ -193,6 +195,17 @@ ZOO_LOG4J_PROP="${ZOO_LOG4J_PROP:-INFO,CONSOLE,ROLLINGFILE}"
 ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-1000}"
 SERVER_JVMFLAGS="-Xmx${ZK_SERVER_HEAP}m ${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
+
+# Returns whether the server's class data sharing archive should be used. A JVM that rejects the archive does not fall back to the JDK's own,
+# so an archive is skipped if it is older than a jar, or if its header names another Java release.
+use_class_archive() {
+  local archive="$ZOOKEEPER_PREFIX/classes.jsa" jar
+  [ -f "$archive" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ] || return 1
+  for jar in "$ZOOLIBDIR"/*.jar; do
+    [ ! "$jar" -nt "$archive" ] || return 1
+  done
+  LC_ALL=C grep -qaF "VM ($JAVA_RELEASE" "$archive" 2> /dev/null
+}
 
 # The server runs from its module path; CLASSPATH counts for logging alone, where zkServer.sh asks for it.
 ZOO_LOGGING_CLASSPATH="${CLASSPATH:-}"

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,8 @@ class ClassArchiveIT {
         try (Running server = run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
             server.awaitLine(Server.READY);
         }
-        assertArchived(loaded, "io.zookit.");
+        assertArchived(loaded, "io.zookit.server.ZookitServer ");
+        assertArchived(loaded, "io.netty.channel.DefaultChannelPipeline ");
 
         Path loadedByMember = directory.resolve("loaded-by-member");
         Path data = Files.createDirectory(directory.resolve("member"));
@@ -97,12 +99,35 @@ class ClassArchiveIT {
                 run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loadedByMember), "start-foreground")) {
             member.awaitLine("leader in epoch");
         }
-        assertArchived(loadedByMember, "io.zookit.zab.Leading");
+        assertArchived(loadedByMember, "io.zookit.zab.ZabNode ");
+
+        // The JVM would reject an outdated archive and then run without the JDK's default archive too.
+        assertTrue(usesArchive(kit));
+        Path jar;
+        try (var jars = Files.list(kit.directory().resolve("lib"))) {
+            jar = jars.findFirst().orElseThrow();
+        }
+        Files.setLastModifiedTime(
+                jar,
+                FileTime.from(Files.getLastModifiedTime(archive).toInstant().plusSeconds(10)));
+        assertFalse(usesArchive(kit));
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+        assertTrue(usesArchive(kit));
+        Files.delete(archive);
+        Files.writeString(archive, "OpenJDK 64-Bit Server VM (11.0.2+9)");
+        assertFalse(usesArchive(kit));
+    }
+
+    private boolean usesArchive(Distribution kit) throws Exception {
+        try (Running command = run(kit, Map.of(), "print-cmd")) {
+            assertEquals(0, command.exitCode(), command::text);
+            return command.text().contains("SharedArchiveFile");
+        }
     }
 
     private static void assertArchived(Path loaded, String name) throws Exception {
         try (var lines = Files.lines(loaded)) {
-            assertTrue(lines.anyMatch(line -> line.contains(" " + name) && line.endsWith("shared objects file (top)")));
+            assertTrue(lines.anyMatch(line -> line.contains(" " + name) && line.contains("shared objects file")));
         }
     }
 }
