@@ -289,12 +289,11 @@ final class ElectionLinks {
                 link.close();
                 return;
             }
-            Runnable end = () -> ended(link);
             try {
                 threads.start("election-write-" + serverId, link::write);
                 threads.start("election-read-" + serverId, () -> {
                     link.read(vote -> loop.submit(() -> arrived(link, vote)));
-                    loop.submit(end);
+                    loop.submit(() -> ended(link));
                 });
             } catch (OutOfMemoryError noThread) {
                 LOG.warn("Closed the election connection to server {}: {}", serverId, noThread.getMessage());

@@ -249,12 +249,11 @@ final class QuorumLinks {
             stream.close();
             return false;
         }
-        Runnable end = () -> ended(link);
         try {
             threads.start("quorum-write", link::write);
             threads.start("quorum-read", () -> {
                 link.read(packets -> loop.add(() -> arrived(link, packets)), loop::work);
-                loop.submit(end);
+                loop.submit(() -> ended(link));
             });
         } catch (OutOfMemoryError noThread) {
             LOG.warn("Closed the quorum connection to {}: {}", stream.peer(), noThread.getMessage());
