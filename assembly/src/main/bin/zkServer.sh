@@ -221,8 +221,8 @@ build_java_command() {
     "-XX:OnOutOfMemoryError=kill -9 %p"
   )
   add_large_heap_options
-  if [ -f "$ZOOKEEPER_PREFIX/classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
-    # Made by zkArchive.sh. Java checks whether it fits; after a move, or with another Java, it takes what it can and is silent.
+  if use_class_archive; then
+    # Built by zkArchive.sh. The JVM validates it further, and silently skips the classes that do not match.
     java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
   fi
   if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
