@@ -160,7 +160,10 @@ public final class BlockingClient {
         await(client.authenticate(scheme, secret));
     }
 
-    /** A write sent after a blocking read comes from another thread and is not ordered after it, so the read can be resent. */
+    /**
+     * Sends a blocking read and retries it if necessary. Any write sent in the meantime comes from another thread, so
+     * the retry does not violate request order.
+     */
     private static <T> T read(Supplier<CompletableFuture<T>> request) {
         for (int retries = READ_RETRIES_MAX; ; retries--) {
             try {

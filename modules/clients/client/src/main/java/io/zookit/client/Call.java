@@ -67,7 +67,10 @@ final class Call<T> {
     /** Whether the request reads the feature flags. An error response then means that the server has none. */
     boolean readsFeatures;
 
-    /** Whether this is a read whose connection ended after a later write had been sent. Resent, it could return the effect of that write. */
+    /**
+     * Whether this is a read whose connection ended after a later write had been sent. Resending the read could return
+     * the effect of that write.
+     */
     boolean overtaken;
     /** The client's chroot, for error messages; empty if it has none. */
     String chroot = "";
@@ -164,7 +167,7 @@ final class Call<T> {
         return failed(new ClientException(code, path, mayHaveHappened, overtaken, why));
     }
 
-    /** The path in a {@code NO_NODE} error is relative to the chroot, which may itself be what is missing. */
+    /** Adds the chroot to the message of a {@code NO_NODE} error, because the missing znode may be the chroot. */
     private ClientException withChroot(ClientException failure) {
         if (failure.code() != ErrorCode.NO_NODE || chroot.isEmpty()) {
             return failure;

@@ -166,7 +166,10 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    /** The position is from another history, so no zxid that the stream or its listener holds can be compared with the server's. */
+    /**
+     * Restarts the stream because its position belongs to another transaction history, whose zxids cannot be compared
+     * with the server's.
+     */
     private void startOver() {
         long foreign = deliveredUpTo;
         deliveredUpTo = FROM_SNAPSHOT;

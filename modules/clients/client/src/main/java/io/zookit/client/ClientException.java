@@ -3,7 +3,7 @@ package io.zookit.client;
 import io.zookit.model.ErrorCode;
 import java.util.concurrent.CompletionException;
 
-/** A request failed: the server rejected it, or its response did not arrive. */
+/** Thrown if the server rejects a request, or if its response does not arrive. */
 public final class ClientException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -126,7 +126,8 @@ final class ClientSession {
 
     /** Whether the session is connected to a quorum and its lease is valid. Thread-safe. */
     boolean isCertain(long now) {
-        // The lease is read first, so one that a read-only server renewed is never paired with an earlier CONNECTED.
+        // Read the lease before the state. Otherwise a lease renewed by a read-only server could be combined with an
+        // earlier CONNECTED state.
         return timers.isLeaseValid(now) && stateHolder.state() == SessionState.CONNECTED;
     }
 

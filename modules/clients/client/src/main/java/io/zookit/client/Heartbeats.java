@@ -9,9 +9,9 @@ import java.util.Queue;
  * Sends pings and matches their responses. Each successful response extends the period in which the session cannot have
  * expired (see {@link SessionTimers}).
  *
- * <p>Most servers close the connection after an {@code UNIMPLEMENTED} response, so pings are also used to check whether
- * it is still open. This check takes two round trips, because an Apache ZooKeeper server may send one more response
- * before it closes the connection.
+ * <p>Pings are also used to check whether the connection is still open after a server has rejected a request as
+ * {@code UNIMPLEMENTED}, because most servers then close it. This check takes two round trips, because an Apache
+ * ZooKeeper server may send one more response before it closes the connection.
  */
 final class Heartbeats {
     private static final int PROBE_ROUND_TRIPS = 2;

@@ -6,15 +6,16 @@ import io.zookit.wire.Xid;
  * Tracks the highest zxid that the client has seen, and the zxid up to which it has received all watch events.
  *
  * <p>After a reconnect, the client restores its watches with {@code setWatches} requests, and the server sends the
- * events that each request's watches have missed. Events may be missing until the last of these requests completes, so
- * the zxid for watch events does not advance before then. If the connection is lost in the meantime, the client sends
- * the same zxid to the next server, and a watcher may receive a duplicate event.
+ * events that each request's watches have missed. Until the last of these requests completes, some events may still be
+ * missing, so the second zxid does not advance. If the connection is lost in the meantime, the client sends the same
+ * zxid to the next server, and a watcher may receive a duplicate event.
  */
 final class HistoryPosition {
     /** The highest zxid received. */
     private long seen;
     /**
-     * All events up to this zxid have arrived. A response proves this for its own zxid, an event only for earlier ones.
+     * All events up to this zxid have arrived. A response advances it to the response's zxid. An event advances it only
+     * to the preceding zxid.
      */
     private long settled;
     /** The value that {@code settled} takes once all watches are restored. */

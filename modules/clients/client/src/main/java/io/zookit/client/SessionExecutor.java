@@ -1,6 +1,9 @@
 package io.zookit.client;
 
-/** Gives a {@link Client} access to the thread that owns its session and to the thread that runs its callbacks. Thread-safe. */
+/**
+ * Gives a {@link Client} access to its two threads: the I/O thread, which runs the session, and the callback thread.
+ * Thread-safe.
+ */
 interface SessionExecutor {
     /** Starts the threads, if there are any. */
     default void start() {}

@@ -3,17 +3,20 @@ package io.zookit.client;
 /**
  * Computes the ping, read-timeout, expiry and lease deadlines of a session. Only {@link #isLeaseValid} and {@link #releaseLease} are thread-safe.
  *
- * <p>The <em>lease</em> is the period in which the session cannot have expired. It starts when the last acknowledged
- * request was <em>sent</em>, because the server cannot have received that request earlier. The arrival of a message is
- * not a safe start: a response may have waited in a socket buffer during a process pause, and watch events keep
- * arriving when only the path to the server is broken. The lease lasts two thirds of the session timeout. The remaining
- * third gives the server time to report the session's activity to the leader.
+ * <p>The <em>lease</em> is the period in which the session cannot have expired. It lasts two thirds of the session
+ * timeout; the remaining third gives the server time to report the session's activity to the leader. The lease is
+ * counted from the time at which the last acknowledged request was <em>sent</em>. Counting from the arrival of a
+ * message would be unsafe: a response may have waited in a socket buffer during a process pause, and watch events can
+ * still arrive when requests no longer reach the server.
  */
 final class SessionTimers {
     private static final long NONE = Long.MIN_VALUE;
 
     private int timeout;
-    /** Members may grant different timeouts, and a new leader may apply any of them. */
+    /**
+     * The shortest timeout granted so far. Members may grant different timeouts, and a new leader may apply any of
+     * them.
+     */
     private int shortestGranted = Integer.MAX_VALUE;
     /** When the current connection was opened or last delivered a frame. */
     private long lastActivity;
@@ -73,7 +76,10 @@ final class SessionTimers {
         lastPing = now;
     }
 
-    /** Halfway through the lease. Requests that fail or are still outstanding do not postpone the ping, because they do not renew the lease. */
+    /**
+     * Returns the time of the next ping, which is halfway through the lease. Requests that fail or are still
+     * outstanding do not postpone the ping, because they do not renew the lease.
+     */
     long nextPing() {
         return Math.max(leaseStart, lastPing) + twoThirds(shortestGranted) / 2;
     }
@@ -87,7 +93,10 @@ final class SessionTimers {
         return lastActivity + twoThirds(timeout) + 1;
     }
 
-    /** When a disconnected client treats the session as expired: a third of the timeout after the servers would. */
+    /**
+     * Returns the time at which a disconnected client treats the session as expired: a third of the timeout after the
+     * servers would expire it.
+     */
     long expiryDeadline() {
         return lastReceived + timeout * 4L / 3 + 1;
     }

@@ -274,7 +274,7 @@ final class SocketDriver implements Runnable {
         if (!before && session.isServed()) {
             servedSince = now();
             failedAttempts = 0;
-            LOG.debug("Served by {}.", endpoint);
+            LOG.debug("Connected to {}", endpoint);
             writableProbe.begin(servedSince);
         }
     }

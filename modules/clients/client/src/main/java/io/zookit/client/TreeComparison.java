@@ -169,7 +169,7 @@ final class TreeComparison {
             boolean mayBeHeld = !complete && known.find(path) == null;
             gone(path);
             if (mayBeHeld && path.equals(root)) {
-                // No parent is read that could report this deletion as a change of its children.
+                // The parent is not being read, so this deletion would not be reported as a change of its children.
                 report(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
             } else if (mayBeHeld) {
                 // Deleted after its parent was read. The event was dropped, because this read was pending.

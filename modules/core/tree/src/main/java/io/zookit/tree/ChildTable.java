@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * in full. A znode with a million children therefore never pauses the server to rehash, and it releases memory as its
  * children are deleted.
  *
- * <p>Children may be added while a snapshot walk visits the pages in hash order. The two halves of a split page cover
- * the same hash range as the original, so a walk that has passed the page has passed both halves. A merge could mix
- * visited with unvisited children, and must be deferred until the walk ends.
+ * <p>Children may be added while a snapshot iterates over the pages in hash order. Splitting a page is safe during the
+ * iteration, because the two halves cover the same hash range as the original. Merging pages could mix visited with
+ * unvisited children, and is deferred until the iteration ends.
  */
 final class ChildTable {
     /** The end position of a walk over the pages: one more than the largest hash. */

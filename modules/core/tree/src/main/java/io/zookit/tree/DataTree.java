@@ -106,8 +106,9 @@ public final class DataTree {
     }
 
     /**
-     * Returns the heap that this tree takes in a JVM with the given layout: znodes, names, data, ACLs, child tables and indexes. It includes the memory
-     * that closing the sessions of the ephemeral znodes needs, and that snapshot transfers need for ACLs. Takes constant time.
+     * Returns the heap memory that this tree uses in a JVM with the given layout: znodes, names, data, ACLs, child
+     * tables and indexes. It includes the memory that closing the sessions of the ephemeral znodes needs, and that
+     * snapshot transfers need for ACLs. Takes constant time.
      */
     public long heapBytes(HeapLayout layout) {
         return znodes.heapBytes(layout);

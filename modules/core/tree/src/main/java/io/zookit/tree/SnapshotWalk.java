@@ -21,7 +21,10 @@ public final class SnapshotWalk {
     /** The extra work per created znode: one more znode to skip, and part of one more page. */
     private static final int VISITS_PER_CREATION = 2;
 
-    /** The depth up to which each early capture links the paths of its ancestors anew, which saves a map lookup. */
+    /**
+     * The maximum depth at which an early capture rebuilds its ancestors' linked paths instead of looking them up in a
+     * map.
+     */
     private static final int UNSHARED_DEPTH_MAX = 8;
 
     /** The captured data at which a step ends early. Captured data stays in memory until it is written, even if its znode changes. */

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one consistent backup over the client protocol, although no request of that protocol reads a whole tree as of
- * one zxid.
+ * Takes a consistent backup through an ordinary client connection while other clients keep writing. The client protocol
+ * has no request that reads a whole tree atomically, so the backup is assembled from many reads.
  *
  * <p>The alternatives are unsuitable. Joining as an observer yields a snapshot but requires credentials and a quorum
  * port, and a standalone server has no such port. Apache ZooKeeper's admin server provides only a fuzzy snapshot.
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe: responses, events and {@link #begin} must be delivered serially.
  */
 final class BackupCapture {
-    /** How often the file is written before the backup fails because of concurrent ACL changes. */
+    /** The maximum number of attempts to write the file before the backup fails because of concurrent ACL changes. */
     private static final int WRITE_ATTEMPTS_MAX = 10;
 
     /** Opens the file once the zxid is known. */

@@ -1,6 +1,6 @@
 package io.zookit.backup;
 
-/** A backup or restore failed. The message states the cause and the remedy. */
+/** Thrown if a backup or restore fails. The message states the cause and the remedy. */
 public final class BackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -55,7 +55,7 @@ final class BackupFileAssembler {
     private final Listener done;
 
     private final ZnodeSpool.ScanCursor first;
-    /** Changed znodes that were written in place of their initial read. */
+    /** The changed znodes for which a later read was written instead of the initial one. */
     private final Set<String> placed = new HashSet<>();
     /** The remaining changed znodes, written after the initial scan. */
     private @Nullable Iterator<String> others;
@@ -142,7 +142,10 @@ final class BackupFileAssembler {
         }
     }
 
-    /** Parents precede children: by scan order for the initial scan, and by path order for newer znodes. */
+    /**
+     * Returns the next znode to write. Parents precede children: by scan order for the initial scan, and by path order
+     * for newer znodes.
+     */
     private @Nullable OutputZnode next() {
         if (others == null) {
             for (ZnodeRead reading = first.next(); reading != null; reading = first.next()) {

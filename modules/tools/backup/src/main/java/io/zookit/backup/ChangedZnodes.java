@@ -27,11 +27,11 @@ final class ChangedZnodes {
     private static final int UNKNOWN_BYTES = 64 * 1024;
 
     enum State {
-        /** It has changed since it was read. */
+        /** The znode has changed since it was read. */
         UNREAD,
-        /** Its latest read is current. */
+        /** The znode exists, and its latest read is current. */
         PRESENT,
-        /** It does not exist, or is ephemeral and so never part of a backup. */
+        /** The znode does not exist, or is ephemeral and therefore never part of a backup. */
         ABSENT
     }
 
@@ -98,7 +98,7 @@ final class ChangedZnodes {
         }
     }
 
-    /** Pauses: later events are deferred. */
+    /** Pauses tracking, so that later events are deferred. */
     void pause() {
         paused = true;
     }

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A candidate zxid for the backup, with the state at that zxid of every znode that changed during the backup. A znode
- * is missing from the candidate if its watch event has arrived but its new data has not been read yet. A later read
- * supplies the data. If the znode changes again before that read, the candidate becomes invalid.
+ * A candidate zxid for a consistent backup, together with the state at that zxid of every znode that changed during the
+ * backup. The candidate is incomplete while a changed znode has not been read yet. If such a znode changes again before
+ * it is read, its state at this zxid is lost and the candidate becomes invalid.
  */
 final class ConsistentCut {
     /**
@@ -23,7 +23,7 @@ final class ConsistentCut {
      */
     record ZnodeState(State state, long offset) {
         static final ZnodeState ABSENT = new ZnodeState(State.ABSENT, 0);
-        /** No event had reported it: it was as in the initial scan, or did not exist. */
+        /** A znode without any event: it was unchanged since the initial scan, or did not exist. */
         private static final ZnodeState UNCHANGED = new ZnodeState(State.UNREAD, 0);
     }
 

@@ -22,15 +22,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a zxid at which the state of every znode is known, while clients keep writing.
+ * Finds a zxid at which the state of every znode is known, so that a backup is consistent although clients keep
+ * writing.
  *
- * <p>Changed znodes are reread in rounds. Each round is one multiRead, which the server answers as of one zxid. A znode
- * that had changed by then but was not read in that round counts as missing at that zxid. A later round supplies the
- * missing znode, provided that the znode has not changed again since that zxid. The first zxid with nothing missing is
- * the result ({@link ConsistentCut}). Frequently changing znodes are read in every round, so they are never missing.
+ * <p>Watch events report which znodes have changed, and those znodes are read again in rounds. Each round is one
+ * multiRead, so its results belong to a single zxid, which becomes a candidate. A candidate is incomplete if some znode
+ * had changed by that zxid but was not read in the round. A later round can fill this gap if the znode has not changed
+ * again. The first complete candidate is the result ({@link ConsistentCut}). Frequently changing znodes are read in
+ * every round, so they leave no gaps.
  *
- * <p>A znode that is deleted before it is read invalidates every zxid at which it existed. Several evenly spaced rounds are therefore in flight, so
- * that a change is read soon after its event and there are more candidates.
+ * <p>If a znode is deleted before it is read, all candidates at which it existed are discarded. To make this rare,
+ * several evenly spaced rounds are in flight at once, so that a znode is read soon after it changes.
  */
 final class ConsistentCutFinder {
     private static final int ROUND_ZNODES_MAX = 1_000;

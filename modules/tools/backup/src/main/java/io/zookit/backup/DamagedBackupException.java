@@ -2,7 +2,7 @@ package io.zookit.backup;
 
 import java.nio.file.Path;
 
-/** A file is not a backup, or is truncated or corrupt. */
+/** Thrown if a file is not a backup, or is truncated or corrupt. */
 public final class DamagedBackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

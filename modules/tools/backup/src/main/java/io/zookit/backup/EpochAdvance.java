@@ -43,7 +43,7 @@ final class EpochAdvance {
             }
             if (options.epochMargin() == null && !isEmpty(client)) {
                 if (probed.zxid() > backupZxid) {
-                    // Presumably the ensemble that the backup was taken from: its zxids never went back.
+                    // This is probably the ensemble that the backup was taken from, so its zxids have never decreased.
                     return List.of();
                 }
                 if (options.place() != null) {
@@ -64,12 +64,12 @@ final class EpochAdvance {
                 : raise();
     }
 
-    /** Each attempt has its own session, because a local session may not survive the election. */
+    /** Raises the epoch. Each attempt uses its own session, because a local session may not survive the election. */
     private List<String> raise() {
         List<Change> request = List.of(new Change.Check(RestorePaths.EPOCH, (int) wanted));
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
             try (Client client = connection.open(state -> {})) {
-                // The request takes effect with the transaction after it, which the second one provides.
+                // The request takes effect only with the next transaction, so it is sent twice.
                 Client.await(client.multi(request));
                 Client.await(client.multi(request));
                 if (Zxid.epoch(probe(client).zxid()) >= wanted) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the znodes of a backup to restore, and maps their paths.
  *
  * @param top the root of the saved subtree
- * @param place the path that the top is restored to
+ * @param place the path to which {@code top} is restored
  * @param only the root of the subtree to restore
  * @param whole whether {@code /zookeeper} in the backup is the servers' system subtree
  * @param withQuotas whether quotas are restored. They refer to absolute paths, so this requires restoring to the original location.

@@ -56,7 +56,8 @@ public final class Restore {
                     new Run(file, options, placement, target).refuseExisting();
                 }
             }
-            // Before any znode is written: an empty ensemble permits it without the superuser.
+            // Raise the epoch before any znode is written, because an empty ensemble permits that without superuser
+            // rights.
             warnings.addAll(new EpochAdvance(connection, summary.zxid(), options).run());
             try (RestoreTarget target = new RestoreTarget(connection)) {
                 return new Run(file, options, placement, target).restore(summary, warnings);
@@ -116,7 +117,7 @@ public final class Restore {
                 counters.raise(written);
                 versions.raise(written);
             });
-            // Quotas come after all that they count: a full quota would reject even the temporary children.
+            // Restore quotas last, because a full quota would reject even the temporary children.
             inBatches(true, this::write);
             // The root's ACL comes last, because it may deny these credentials any further write.
             if (root != null && options.withAcls()) {

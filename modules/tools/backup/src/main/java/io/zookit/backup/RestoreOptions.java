@@ -5,13 +5,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options of a restore.
  *
- * @param place the path that the top of the backup is restored to; {@code null} for its original path
+ * @param place the path to which the root of the backup is restored; {@code null} for its original path
  * @param only the root of the one subtree to restore; {@code null} for everything
  * @param withAcls whether znodes get the ACLs of the backup; otherwise new znodes are open to everyone
  * @param overwriting whether existing znodes get the data and ACLs of the backup; otherwise they prevent the restore
  * @param numbersMax the number of children that may be created and deleted to raise sequence counters on servers that cannot set them
- * @param epochMargin how far above the backup's epoch the target continues; 0 leaves its epoch unchanged. With {@code null} the margin is
- *     {@link #EPOCH_MARGIN}, and an ensemble that holds data and is already ahead of the backup is left unchanged.
+ * @param epochMargin the amount by which the target's epoch is raised above the backup's epoch; 0 leaves the target's
+ *     epoch unchanged. With {@code null} the margin is {@link #EPOCH_MARGIN}, and an ensemble that holds data and is
+ *     already ahead of the backup is left unchanged.
  * @param versionMargin the amount added to the data version of each znode that was ever modified
  */
 public record RestoreOptions(

@@ -22,8 +22,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a subtree of a running ensemble back to an earlier state while its clients keep working. Unlike {@link Restore}, it writes only
- * the znodes that differ, leaves the epoch alone, and can be repeated after a failure. Not thread-safe.
+ * Restores a subtree of a running ensemble to an earlier state while its clients keep working. Unlike {@link Restore},
+ * this class writes only the znodes that differ and does not change the epoch. It can be run again after a failure. Not
+ * thread-safe.
  */
 public final class SubtreeRestore implements AutoCloseable {
     /** A batch fits into one multi, so its creates succeed or fail together. */
@@ -37,23 +38,23 @@ public final class SubtreeRestore implements AutoCloseable {
     private static final long COUNTER_CHILDREN_MAX = 1_000_000;
     private static final String ADVICE = "Run the command again: it continues where it stopped.";
 
-    /** What happens to a znode. */
+    /** The action that the restore takes for a znode. */
     public enum Action {
-        /** It is missing and is created. */
+        /** The znode is missing and is created. */
         CREATE,
-        /** Its data or ACL differs and is replaced. */
+        /** The znode's data or ACL differs and is replaced. */
         UPDATE,
-        /** It exists and is left as it is. */
+        /** The znode exists and is left unchanged. */
         KEEP,
-        /** It is not part of the earlier state and is deleted. */
+        /** The znode is not part of the earlier state and is deleted. */
         DELETE,
-        /** It is not part of the earlier state and is left as it is. */
+        /** The znode is not part of the earlier state but is kept. */
         KEEP_NEWER,
-        /** It is missing, but its parent is now an ephemeral znode. */
+        /** The znode is missing and cannot be created, because its parent is now ephemeral. */
         SKIP
     }
 
-    /** How much of the live subtree may change. */
+    /** The kinds of change that the restore may make to the live subtree. */
     public enum Mode {
         /** Creates missing znodes. */
         CREATE_MISSING,

@@ -62,7 +62,10 @@ final class VersionAdvance {
                 new Change.SetData(path, isLarge(placed) ? null : placed.znode().data(), version));
     }
 
-    /** This request is slightly longer than the setData that stored the data, so data near the size limit follows separately. */
+    /**
+     * Returns whether the data must be sent separately. This request is slightly longer than the setData that stored
+     * the data, so data near the size limit would not fit.
+     */
     private static boolean isLarge(MappedZnode placed) {
         return placed.znode().dataBytes() + placed.path().length() > TransactionBatcher.UNBATCHED_BYTES;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A znode to export or restore that does not come from a backup file. It must not be ephemeral.
+ * The content of a non-ephemeral znode to export or restore, for sources other than a backup file.
  *
  * @param data {@code null} if the znode has none
  */

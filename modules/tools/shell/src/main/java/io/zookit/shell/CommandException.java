@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-/** A command has failed. Only the message is printed. */
+/** Thrown if a shell command fails. The shell prints only the message. */
 final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

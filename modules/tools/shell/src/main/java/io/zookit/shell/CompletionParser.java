@@ -52,7 +52,10 @@ final class CompletionParser implements Parser {
             return word().length();
         }
 
-        /** Leaves the quote of a common prefix closed too; further completion reads what is typed after it as part of the word. */
+        /**
+         * Closes the quote after a common prefix too. Later completion treats text after the quote as part of the same
+         * word.
+         */
         @Override
         public CharSequence escape(CharSequence candidate, boolean complete) {
             return candidate.isEmpty() ? candidate : LineSyntax.quote(candidate.toString());

@@ -3,7 +3,7 @@ package io.zookit.shell;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A stack of paths that stores only how each differs from the next, so that the paths of a deep subtree take little memory. */
+/** A stack of paths with prefix compression, so that the paths of a deep subtree use little memory. */
 final class PathStack {
     /** A path as a prefix of the one above it on the stack, and a suffix of its own. */
     private record Difference(int prefixLength, String suffix) {}

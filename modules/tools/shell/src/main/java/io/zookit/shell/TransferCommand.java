@@ -82,7 +82,7 @@ abstract class TransferCommand extends ExtendedCommand {
         counters.checkRaised();
     }
 
-    /** Writes what differs in the source to the target, and returns the places that only the target has. */
+    /** Writes the znodes that differ to the target, and returns the relative paths that exist only in the target. */
     private PathStack apply(Subtree from, ClusterSubtree to, CounterTransfer counters) {
         Iterator<Subtree.Entry> entries = from.entries();
         // Counters may differ where the content is equal, so every entry is passed on.
