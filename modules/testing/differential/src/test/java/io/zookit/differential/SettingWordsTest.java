@@ -78,6 +78,7 @@ class SettingWordsTest {
             "leader.maxConcurrentDiffSyncs",
             "leader.maxConcurrentSnapSyncs",
             "leaderServes",
+            "maxGetChildrenResponseCacheSize",
             "metricsProvider.httpPort",
             "metricsProvider.httpsPort",
             "metricsProvider.ssl.need.client.auth",
