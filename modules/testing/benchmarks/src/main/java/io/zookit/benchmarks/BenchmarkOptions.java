@@ -52,6 +52,9 @@ record BenchmarkOptions(
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
               --comeback           the time until all clients of a killed leader are served by the other two servers
               --sessions           CPU time of sessions and watch events, and heap per idle session
+              --large              restart, write stalls, snapshots and crash recovery with a tree of --znodes; only Zookit servers.
+                                   Keeps the tree in --directory for later runs
+              --large-follower     the time until an empty follower has received that tree and serves
               --growth             CPU time of requests as znodes, children, sessions and watches grow; --chart FILE.svg draws it
               --profile            CPU time and top frames of each thread, for the rows of --only
               --ensemble-profile   the same on three servers
@@ -66,12 +69,12 @@ record BenchmarkOptions(
               --seconds N          length of one measurement (4; 1 with --all; 20 with --snapshots, --sessions and --profile)
               --warm-up N          longest warm-up of a row in seconds, for --all and the profiles
               --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
-                                   --growth and the profiles only zookit)
+                                   --growth, --large and the profiles only zookit)
               --server NAME=CMD    defines a server; {config} and {directory} are replaced, and CMD must exec the server
               --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
               --ports LIST         the loopback client ports for --load
               --pids LIST          the process ids for --load
-              --znodes N           znodes loaded by --memory, --snapshots and --growth (1000000)
+              --znodes N           znodes loaded by --memory, --snapshots, --growth and --large (1000000)
               --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC)
               --directory DIR      parent of the data directories, which selects the disk (target/servers)
               --build              rebuild the distribution
@@ -99,6 +102,8 @@ record BenchmarkOptions(
         COMEBACK,
         SESSIONS,
         GROWTH,
+        LARGE,
+        LARGE_FOLLOWER,
         PROFILE,
         ENSEMBLE_PROFILE,
         TLS_PROFILE;
@@ -147,6 +152,8 @@ record BenchmarkOptions(
                 case "--start" -> mode = Mode.START;
                 case "--comeback" -> mode = Mode.COMEBACK;
                 case "--sessions" -> mode = Mode.SESSIONS;
+                case "--large" -> mode = Mode.LARGE;
+                case "--large-follower" -> mode = Mode.LARGE_FOLLOWER;
                 case "--growth" -> mode = Mode.GROWTH;
                 case "--profile" -> mode = Mode.PROFILE;
                 case "--ensemble-profile" -> mode = Mode.ENSEMBLE_PROFILE;
@@ -223,7 +230,7 @@ record BenchmarkOptions(
             JavaProgram java) {
         List<String> javaOptions = new ArrayList<>(
                 List.of(values.getOrDefault("--java", JAVA_OPTIONS).trim().split(" +", -1)));
-        String standard = mode.isProfile() || mode == Mode.GROWTH
+        String standard = mode.isProfile() || mode == Mode.GROWTH || mode == Mode.LARGE || mode == Mode.LARGE_FOLLOWER
                 ? ServerCommand.ZOOKIT
                 : ServerCommand.ZOOKIT + "," + ServerCommand.APACHE
                         + (mode == Mode.ALL ? "," + ServerCommand.NULL : "");

@@ -48,6 +48,8 @@ final class Main {
                     case START -> new StartTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();
                     case SESSIONS -> new SessionTrial(options, java, System.err).run();
+                    case LARGE -> new LargeTreeTrial(options, System.err).run();
+                    case LARGE_FOLLOWER -> new LargeTreeTrial(options, System.err).runFollower();
                     case GROWTH -> new GrowthTrial(options, System.err).run();
                     case PROFILE ->
                         new ProfileTrial(options, java, row -> servers(options, row.members()), System.err).run();
