@@ -42,7 +42,8 @@ final class StorageKeys {
                     ANY_COUNT,
                     100_000,
                     "The maximum number of transactions between snapshots; at least 2. If it is not set, a"
-                            + " snapshot also waits until the log has grown by 256 MB and by twice the size of the data."),
+                            + " snapshot also waits until the log has grown by 256 MB and by twice the size of the data,"
+                            + " or until its replay would take too long."),
             prefixed(
                     "snapSizeLimitInKb",
                     number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
