@@ -7,32 +7,41 @@ import io.netty.util.AbstractReferenceCounted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Presents immutable heap bytes to Netty as a file region, to avoid a full copy for each connection. Netty would copy
  * an ordinary heap buffer to direct memory and hold the copy until the client reads it. This region instead writes the
- * bytes piece by piece through the event loop's shared direct buffer. Not thread-safe; used only by the connection's
+ * bytes piece by piece through the event loop's shared direct buffer. Consecutive arrays, such as a response header
+ * and a shared body, form one region, so that they are sent together. Not thread-safe; used only by the connection's
  * event loop.
  */
 final class ImmutableRegion extends AbstractReferenceCounted implements FileRegion {
-    private final ByteBuffer source;
+    /** The bytes that are not yet transferred. An array is dropped as soon as it has been written. */
+    private final ArrayDeque<ByteBuffer> parts = new ArrayDeque<>(4);
+
     private final SharedWriteBuffer piece;
     private final OutboundQueue outgoing;
-    private int transferred;
+    private long count;
+    private long transferred;
 
     /**
-     * Creates a region.
+     * Creates an empty region.
      *
-     * @param source the bytes, from position to limit
      * @param piece the event loop's shared buffer
      * @param outgoing notified of every piece written
      */
-    ImmutableRegion(ByteBuffer source, SharedWriteBuffer piece, OutboundQueue outgoing) {
-        this.source = source;
+    ImmutableRegion(SharedWriteBuffer piece, OutboundQueue outgoing) {
         this.piece = piece;
         this.outgoing = outgoing;
         piece.count(1);
+    }
+
+    /** Appends a heap buffer. Call only before the region is written. */
+    void add(ByteBuf chunk) {
+        parts.add(chunk.nioBuffer());
+        count += chunk.readableBytes();
     }
 
     @Override
@@ -53,12 +62,12 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
 
     @Override
     public long count() {
-        return source.remaining();
+        return count;
     }
 
     /** Returns the number of bytes not yet transferred. */
-    int rest() {
-        return source.remaining() - transferred;
+    long rest() {
+        return count - transferred;
     }
 
     @Override
@@ -67,8 +76,8 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
             return 0;
         }
         // Netty treats 0 as a full socket and calls again when the socket is writable.
-        int written = piece.write(source, Math.toIntExact(position), outgoing.share(), target);
-        transferred += written;
+        int written = piece.write(parts, outgoing.share(), target);
+        advance(written);
         outgoing.unchangingLeft(written);
         return written;
     }
@@ -81,13 +90,26 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
      */
     @Nullable
     ByteBuf nextPart(int bytesMax) {
-        int length = piece.take(outgoing.share(), Math.min(bytesMax, rest()));
+        ByteBuffer source = parts.element();
+        int length = piece.take(outgoing.share(), Math.min(bytesMax, source.remaining()));
         if (length <= 0) {
             return null;
         }
-        ByteBuffer part = source.slice(source.position() + transferred, length);
-        transferred += length;
+        ByteBuffer part = source.slice(source.position(), length);
+        advance(length);
         return Unpooled.wrappedBuffer(part).asReadOnly();
+    }
+
+    private void advance(int length) {
+        transferred += length;
+        for (int left = length; left > 0; ) {
+            ByteBuffer first = parts.element();
+            int taken = Math.min(left, first.remaining());
+            left -= taken;
+            if (!first.position(first.position() + taken).hasRemaining()) {
+                parts.remove();
+            }
+        }
     }
 
     @Override

@@ -289,7 +289,9 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     /** Returns whether reading may continue: it is not paused, and there is memory for any partial request. */
     private boolean mayRead() {
         InboundBufferBudget room = round.inputRoom();
-        boolean waits = held() || (tls != null && tls.waits());
+        // Pausing the socket takes two system calls. Most paused clients wait for a response and send nothing, so the
+        // socket is paused only after bytes have arrived that cannot be delivered.
+        boolean waits = tls == null ? held() && countedBytes > 0 : held() || tls.waits();
         if (waits || countedBytes == 0) {
             room.leave(this);
             return !waits;

@@ -3,7 +3,6 @@ package io.zookit.transport.netty;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelPromise;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
@@ -90,16 +89,24 @@ final class OutboundQueue {
      */
     void write(ChannelHandlerContext context, SharedWriteBuffer piece, NettyConnection written) {
         moveForeign();
-        boolean any = false;
-        for (ByteBuf chunk = own.poll(); chunk != null; chunk = own.poll()) {
-            any = true;
-            ImmutableRegion region = chunk.isDirect() ? null : new ImmutableRegion(chunk.nioBuffer(), piece, this);
-            ChannelPromise promise = new WrittenPromise(context, chunk.readableBytes(), false, region);
-            var unused = context.write(region == null ? chunk : region, promise.addListener(written));
+        ByteBuf chunk = own.poll();
+        if (chunk == null) {
+            return;
         }
-        if (any) {
-            context.flush();
+        while (chunk != null) {
+            if (chunk.isDirect()) {
+                var unused = context.write(
+                        chunk, new WrittenPromise(context, chunk.readableBytes(), false, null).addListener(written));
+                chunk = own.poll();
+            } else {
+                ImmutableRegion region = new ImmutableRegion(piece, this);
+                for (; chunk != null && !chunk.isDirect(); chunk = own.poll()) {
+                    region.add(chunk);
+                }
+                var unused = context.write(region, new WrittenPromise(context, 0, true, region).addListener(written));
+            }
         }
+        context.flush();
     }
 
     /**
@@ -129,7 +136,7 @@ final class OutboundQueue {
     }
 
     /** Updates the counter after immutable bytes have been written or dropped. */
-    void unchangingLeft(int length) {
+    void unchangingLeft(long length) {
         unchangingBytes.addAndGet(-length);
     }
 

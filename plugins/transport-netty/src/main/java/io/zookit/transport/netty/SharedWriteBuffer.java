@@ -3,6 +3,7 @@ package io.zookit.transport.netty;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.Iterator;
 
 /**
  * The shared direct buffer through which an event loop writes heap bytes to its sockets, one piece at a time. Each
@@ -10,7 +11,11 @@ import java.nio.channels.WritableByteChannel;
  * wait for them. Not thread-safe; used only by the event loop.
  */
 final class SharedWriteBuffer {
-    private static final int PIECE_BYTES = 64 * 1024;
+    /**
+     * Large enough to send a list of 10,000 children with one system call. It is slightly less than a multiple of 64
+     * KiB, the size of a segmentation offload packet including its headers, so that a piece does not end in a tiny packet.
+     */
+    private static final int PIECE_BYTES = 255 * 1024;
     /** Bytes written per cycle, a few milliseconds of work. Exceeded only if the minimum quotas add up to more. */
     private static final int ROUND_BYTES = 8 << 20;
 
@@ -48,22 +53,28 @@ final class SharedWriteBuffer {
     }
 
     /**
-     * Writes the next piece of a heap buffer.
+     * Writes the first piece of a sequence of heap buffers.
      *
-     * @param source the bytes, from position to limit; not modified
-     * @param from the number of bytes to skip
+     * @param sources the bytes, each from position to limit; not modified
      * @return the number of bytes written; 0 if the socket is full or the quota is used up
      */
-    int write(ByteBuffer source, int from, Share share, WritableByteChannel target) throws IOException {
-        int length = Math.min(Math.min(buffer.capacity(), source.remaining() - from), left(share));
+    int write(Iterable<ByteBuffer> sources, Share share, WritableByteChannel target) throws IOException {
+        int length = Math.min(buffer.capacity(), left(share));
         if (length <= 0) {
             return 0;
         }
         used.run();
-        buffer.clear().limit(length);
-        buffer.put(0, source, source.position() + from, length);
-        int written = Math.max(0, target.write(buffer));
-        share.written += written;
+        buffer.clear();
+        int filled = 0;
+        for (Iterator<ByteBuffer> each = sources.iterator(); filled < length && each.hasNext(); ) {
+            ByteBuffer source = each.next();
+            int taken = Math.min(source.remaining(), length - filled);
+            buffer.put(filled, source, source.position(), taken);
+            filled += taken;
+        }
+        int written = Math.max(0, target.write(buffer.limit(filled)));
+        // After a partial write the socket is full, and another piece would be copied in vain.
+        share.written = written < filled ? SHARE_BYTES_MAX : share.written + written;
         return written;
     }
 

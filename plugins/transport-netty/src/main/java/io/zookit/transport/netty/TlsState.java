@@ -79,7 +79,8 @@ final class TlsState {
                         last = send(context, chunk, false, written);
                         continue;
                     }
-                    region = new ImmutableRegion(chunk.nioBuffer(), piece, outgoing);
+                    region = new ImmutableRegion(piece, outgoing);
+                    region.add(chunk);
                 }
                 ByteBuf part = region.nextPart(PART_BYTES);
                 if (part == null) {
