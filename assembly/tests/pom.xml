@@ -227,7 +227,10 @@
                     <useModulePath>false</useModulePath>
                     <trimStackTrace>false</trimStackTrace>
                     <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                    <!-- The tests often wait for processes and timeouts, so two classes run at a time. -->
+                    <forkCount>2</forkCount>
                     <systemPropertyVariables>
+                        <zookit.fork>$${surefire.forkNumber}</zookit.fork>
                         <zookit.distribution>${zookit.distribution}</zookit.distribution>
                         <zookit.version>${project.version}</zookit.version>
                         <zookit.moving.znodes>${zookit.moving.znodes}</zookit.moving.znodes>

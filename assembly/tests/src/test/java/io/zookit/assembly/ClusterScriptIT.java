@@ -134,15 +134,16 @@ class ClusterScriptIT {
         }
     }
 
-    /** The first of so many ports in a row that no process listens on, below those that the system gives to outgoing connections. */
+    /** Returns the first of {@code count} consecutive ports on which no process listens. */
     private static int freePorts(int count) {
         for (int attempt = 0; attempt < 1000; attempt++) {
-            int first = ThreadLocalRandom.current().nextInt(12_000, 32_000 - count);
+            int first =
+                    ThreadLocalRandom.current().nextInt(Server.PORT_MIN, Server.PORT_MIN + Server.PORT_COUNT - count);
             if (areFree(first, count)) {
                 return first;
             }
         }
-        throw new IllegalStateException("no free ports between 12000 and 32000");
+        throw new IllegalStateException("no free ports in the range that starts at " + Server.PORT_MIN);
     }
 
     private static boolean areFree(int first, int count) {

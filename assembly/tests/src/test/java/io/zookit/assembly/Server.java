@@ -18,10 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server of the distribution in a directory of its own, in the foreground of a process. */
 final class Server implements AutoCloseable {
-    private static final int PORT_MIN = 12_000;
-    private static final int PORT_COUNT = 20_000;
+    static final int PORT_COUNT = 10_000;
 
-    /** Begins anywhere, so that tests in another process get others. */
+    /** The two JVMs that run the integration tests use separate port ranges, both below the ephemeral ports. */
+    static final int PORT_MIN = 12_000 + Integer.getInteger("zookit.fork", 0) % 2 * PORT_COUNT;
+
+    /** Starts at a random offset, so that another build on this machine is unlikely to use the same ports. */
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_COUNT));
 
@@ -156,8 +158,8 @@ final class Server implements AutoCloseable {
     }
 
     /**
-     * A port no process listens on, below those that the system gives to outgoing connections. They are given out one after the other: no process
-     * listens yet on those that were given out a moment ago.
+     * Returns a port on which no process listens. Ports are assigned in sequence, because a recently assigned port may
+     * not be bound yet.
      */
     static int freePort() {
         for (int attempt = 0; attempt < 1000; attempt++) {
@@ -168,7 +170,7 @@ final class Server implements AutoCloseable {
                 // The next one, then.
             }
         }
-        throw new IllegalStateException("no free port between 12000 and 32000");
+        throw new IllegalStateException("no free port in the range that starts at " + PORT_MIN);
     }
 
     @Override
