@@ -159,7 +159,7 @@ add_large_heap_options() {
       -Xms* | -XX:InitialHeapSize=* | -XX:InitialRAM*) initial="" ;;
       -XX:?UseTransparentHugePages | -XX:?UseLargePages) huge_pages="" ;;
       -XX:+UseG1GC) ;;
-      -XX:?Use*GC | -XX:?AggressiveHeap | -Xmn* | -XX:*NewSize* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -Xgc*) return ;;
+      -XX:?Use*GC | -XX:?AggressiveHeap | -Xmn* | -XX:*NewSize* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy* | -Xgc*) return ;;
       # A file of options may configure the collector too.
       @* | -XX:Flags=* | -XX:VMOptionsFile=*) return ;;
     esac
@@ -175,6 +175,8 @@ add_large_heap_options() {
   [ "$megabytes" -ge 4000 ] || return 0
   # A pause copies the new znodes in the young generation, which by default takes at least 5% of the heap.
   java_command+=("-XX:+UseG1GC" "-XX:MaxNewSize=96m")
+  # Old regions are collected in small steps. Marking starts above the default data limit, so that it does not slow down a restart.
+  java_command+=("-XX:MaxGCPauseMillis=30" "-XX:G1MixedGCCountTarget=64" "-XX:InitiatingHeapOccupancyPercent=60")
   # A heap that starts small is marked again and again while the snapshot loads. Java limits this size to the maximum heap.
   [ -z "$initial" ] || java_command+=("$initial")
   # Huge pages save most page faults and TLB misses. Java warns if the kernel has them disabled.
