@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class ReplayBudget {
     private static final long MINIMUM_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long LOAD_NANOS_PER_ZNODE = 200;
+    private static final long LOAD_NANOS_PER_ZNODE = 400;
     private static final long NANOS_PER_BYTE = 1;
     private static final long NANOS_PER_TRANSACTION = 500;
     private static final long NANOS_PER_CACHED_CHANGE = 500;
