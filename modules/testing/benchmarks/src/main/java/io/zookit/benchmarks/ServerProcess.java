@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A server running in a separate process. */
 final class ServerProcess implements LoadTarget {
-    private static final Duration LONGEST_START = Duration.ofMinutes(3);
+    private static final Duration LONGEST_START = Duration.ofMinutes(10);
     private static final long PAUSE_MILLIS = 5;
     private static final long LONGEST_END_SECONDS = 20;
     private static final int OUTPUT_LINES = 60;
