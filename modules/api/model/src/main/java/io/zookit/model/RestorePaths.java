@@ -11,27 +11,30 @@ public final class RestorePaths {
     public static final String ROOT = "/zookeeper/.ext";
 
     /**
-     * A getData part of a multiRead. Reads the znode whose path follows this prefix, with the stored {@link EphemeralOwner} in its stat, which
-     * identifies containers and TTL znodes. Requires READ.
+     * The path prefix for a getData operation in a multiRead. The operation reads the znode whose path follows the
+     * prefix. The returned stat contains the stored {@link EphemeralOwner} value, which identifies containers and TTL
+     * znodes. Requires READ.
      */
     public static final String RAW = ROOT + "/raw";
 
     /**
-     * A setData part of a multi. Sets the data of the znode whose path follows this prefix, and raises its data version to at least the
-     * version in the request. Requires WRITE and ADMIN.
+     * The path prefix for a setData operation in a multi. The operation sets the data of the znode whose path follows
+     * the prefix, and raises its data version to at least the version in the request. Requires WRITE and ADMIN.
      */
     public static final String VERSION = ROOT + "/version";
 
     /**
-     * A create part of a multi. Creates the znode whose path follows this prefix, without data, and raises its parent's sequence counter to at
-     * least the 4-byte big-endian number in the request's data. Requires CREATE and ADMIN on the parent.
+     * The path prefix for a create operation in a multi. The operation creates the znode whose path follows the prefix,
+     * without data, and raises its parent's sequence counter to at least the 4-byte big-endian number in the request's
+     * data. Requires CREATE and ADMIN on the parent.
      */
     public static final String COUNTER = ROOT + "/counter";
 
     /**
-     * A check part of a multi, with an epoch in place of the version. Later transactions have at least that epoch, unless the leader fails
-     * first; an ensemble holds an election to get there. Requires WRITE on {@link ZnodePath#CONFIG}, like reconfig, or ADMIN on the root while
-     * the tree holds no application znodes.
+     * The path for a check operation in a multi that raises the epoch. The operation's version field holds the
+     * requested epoch. Later transactions have at least that epoch, unless the leader fails first; an ensemble elects a
+     * leader again to start the new epoch. Requires WRITE on {@link ZnodePath#CONFIG}, like reconfig, or ADMIN on the
+     * root while the tree holds no application znodes.
      */
     public static final String EPOCH = ROOT + "/epoch";
 

@@ -20,10 +20,12 @@ public final class SequenceNumbers {
     }
 
     /**
-     * Returns the lowest counter that is above the sequence number of a child, or 0 if its name has none.
+     * Returns the sequence number in a child's name plus one, which is a lower bound for the parent's counter. Returns
+     * 0 if the name has no sequence number.
      *
-     * <p>A suffix of exactly ten digits with a leading zero is always a sequence number. Other digits may be a timestamp or an id, and
-     * count only if they are less than a million above the known counter.
+     * <p>A suffix of exactly ten digits with a leading zero is always a sequence number. Other digits may be a
+     * timestamp or an id, and are treated as a sequence number only if their value is less than a million above the
+     * known counter.
      *
      * @param name the name or path of the child
      * @param counter the parent's counter as far as it is known; it may be too low

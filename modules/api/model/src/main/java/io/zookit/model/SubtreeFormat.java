@@ -28,7 +28,7 @@ public final class SubtreeFormat {
     /**
      * One znode of a subtree.
      *
-     * @param place its path below the top; empty for the top itself
+     * @param place its path relative to the root of the subtree; empty for that root
      * @param data its data, or {@code null} for none
      * @param acl its ACL
      * @param counter its sequence counter; 0 if unknown
@@ -71,7 +71,8 @@ public final class SubtreeFormat {
         } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw new IllegalArgumentException("cannot be parsed", invalid);
         }
-        // The place is appended to the target's path, so anything but a path could lead outside the target.
+        // The relative path is appended to the import target. Validate it, so that it cannot address a znode outside
+        // the target.
         String place = entry.place();
         if (!place.isEmpty() && (place.equals(ZnodePath.ROOT) || ZnodePath.problem(place) != null)) {
             throw new IllegalArgumentException("has an invalid path");

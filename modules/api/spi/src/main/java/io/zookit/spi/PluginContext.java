@@ -37,8 +37,8 @@ public interface PluginContext {
      * Registers a source for a metric that only this plugin can measure. Call this while the plugin is being created.
      *
      * @param metric the name of one of the server's metrics, such as {@code unsuccessful_handshake}; unknown names are
-     *     ignored. Values that several plugins register under one name are summed, or their minimum is used if a sum is
-     *     meaningless
+     *     ignored. Values that several plugins register under one name are summed, or their minimum is used for metrics
+     *     whose sum would be meaningless
      * @param number supplies the current value, or {@link Double#NaN} for none; must be fast and thread-safe, and is
      *     called until the server has stopped
      */

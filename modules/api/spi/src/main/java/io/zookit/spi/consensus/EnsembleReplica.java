@@ -87,13 +87,15 @@ public interface EnsembleReplica extends Replica {
     void revalidated(long sessionId, boolean valid);
 
     /**
-     * Enables session fencing for the next role; called directly before {@link #roleChanged}. The consensus guarantees that the leader's replica
-     * receives this call too, and that it implements {@link EnsembleConsensus#renewLeases} and the two methods that confirm leases.
+     * Enables session fencing for the next role; called directly before {@link #roleChanged}. The consensus guarantees
+     * that the leader's replica receives this call too, and that it implements {@link EnsembleConsensus#renewLeases}
+     * and the two methods that confirm leases.
      *
-     * <p>With fencing, the replicas log every session move as a transaction and respond to a client only while its session holds a lease. Without
-     * it, they use {@link EnsembleConsensus#revalidate} and {@link EnsembleConsensus#touched}, and close client connections at every election.
+     * <p>With fencing, the replicas log every session move as a transaction and respond to a client only while its
+     * session holds a lease. Without it, they use {@link EnsembleConsensus#revalidate} and
+     * {@link EnsembleConsensus#touched}, and close client connections at every election.
      *
-     * @param previousEpoch no epoch after this one and before the new one has committed a transaction
+     * @param previousEpoch an earlier epoch; no transaction was committed in any epoch between it and the new epoch
      */
     default void sessionFencingEnabled(long previousEpoch) {}
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ServerBusyException}.
  */
 public interface HistoryAccess {
-    /** Returns how far the history reaches. */
+    /** Returns the range of zxids and times that the history covers. */
     Map<String, @Nullable Object> range();
 
     /** Returns the newest changes of a znode or subtree. */
@@ -21,7 +21,10 @@ public interface HistoryAccess {
     /** Returns a znode or subtree as of a zxid or time. */
     Map<String, @Nullable Object> znodes(Map<String, String> parameters);
 
-    /** Recreates a deleted subtree, or reports what that would do. The writes are those of a client with the given credentials. */
+    /**
+     * Recreates a deleted subtree, or reports what would be recreated (a dry run). The writes run as a client with the
+     * given credentials.
+     */
     Map<String, @Nullable Object> undelete(
             Map<String, String> parameters, PeerFacts client, String scheme, byte[] credentials);
 }
