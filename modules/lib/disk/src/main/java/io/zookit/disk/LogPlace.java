@@ -73,7 +73,7 @@ public final class LogPlace {
                 notes.put(NAME, configured.getBytes(StandardCharsets.UTF_8));
                 noted = configured;
             } catch (StorageException failure) {
-                // The transactions are safe, and the next startup retries.
+                // Only log the failure: no transaction is affected, and the next startup writes the marker again.
                 LOGGER.warn(
                         "Cannot record the log directory {} in the data directory; keep dataLogDir in the configuration: {}",
                         log,

@@ -144,7 +144,8 @@ public final class StorageDirectories implements AutoCloseable {
         try {
             return disk.usableBytes(directory);
         } catch (IOException untold) {
-            // This is no reason to stop the server. If the disk has failed, the next write will report it.
+            // Unknown free space is no reason to stop the server. If the disk has failed, the next write will report
+            // it.
             return Long.MAX_VALUE;
         }
     }

@@ -42,8 +42,8 @@ final class ActiveMembers {
     }
 
     /**
-     * Propagates the initial membership if it differs from the configured one. Called before the event loop and the log
-     * thread run.
+     * If the initial membership differs from the configured one, notifies the listener and updates the client address.
+     * Called before the event loop and the log thread run.
      */
     void begin() {
         if (!known.equals(settings.configured())) {
@@ -67,7 +67,10 @@ final class ActiveMembers {
         }
     }
 
-    /** Records that the membership changes up to the new snapshot's zxid have all been handled. */
+    /**
+     * Records in the storage that all membership changes up to the new snapshot's zxid are saved, so that the next
+     * startup need not scan that part of the log.
+     */
     void snapshotTaken() {
         if (settings.zab().reconfigEnabled()) {
             bridge.store(stored::settle);

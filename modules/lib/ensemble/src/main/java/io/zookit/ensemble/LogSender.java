@@ -58,7 +58,8 @@ final class LogSender implements Outgoing {
         }
         QuorumMessage.Proposal next = next();
         if (next == null) {
-            // The record was purged during the transfer. Report the log's new start before the learner reconnects.
+            // The record was purged during the transfer. Report the log's new start to the Zab node before the learner
+            // reconnects.
             long after = history.afterZxid();
             bridge.report(node -> node.purged(after));
             throw new IOException(

@@ -83,7 +83,8 @@ final class SnapshotReceiver implements Incoming {
 
     private void requireData(WrittenZnodes written) throws IOException {
         if (!written.found() && history.hasWrittenZnodes()) {
-            // The leader has lost its data and does not implement the commit floor.
+            // The leader has lost its data. It does not implement the commit floor, so this server must reject the
+            // snapshot itself.
             bridge.report(ZabNode::snapshotWithoutData);
             throw new IOException("the snapshot contains no client data, but this server has client data");
         }

@@ -79,8 +79,8 @@ final class StateTransfer {
     }
 
     /**
-     * Drops the waiting learners unless this server is now leading. A leader may have waiting learners before it starts
-     * to serve.
+     * Discards the pending snapshot requests of learners, unless the new role is LEADING. A leader keeps them, because
+     * learners may already be waiting for a snapshot before it starts to serve.
      */
     void roleChanged(Role role) {
         if (role != Role.LEADING) {

@@ -34,8 +34,8 @@ public final class StoredHistory {
     private static final String CURRENT_EPOCH = "currentEpoch";
 
     /**
-     * The key of the sync mark, a name of {@link Unsynced}. It is set from the first synchronization of an empty server
-     * until a synchronization completes.
+     * The key of the sync mark, whose value is the name of an {@link Unsynced} constant. The mark is set from the first
+     * synchronization of an empty server until a synchronization completes.
      */
     private static final String UNSYNCED = "unsynced";
 
@@ -161,8 +161,8 @@ public final class StoredHistory {
      */
     void saveEpochs(long acceptedEpoch, long currentEpoch) {
         if (storage.values().get(COMMITTED) == null && storage.log().lastZxid() == 0 && newestSnapshot() == 0) {
-            // An epoch is saved before any transaction is logged. Saving the floor here ensures that only data from a
-            // server that does not record commits can lack it.
+            // A new server saves an epoch before it logs any transaction. Saving an initial commit floor now ensures
+            // that a missing floor always means that the data was written by a server that does not record commits.
             saveCommitted(0, HistoryOrigin.UNKNOWN);
         }
         save(ACCEPTED_EPOCH, acceptedEpoch);
@@ -310,8 +310,8 @@ public final class StoredHistory {
             return first - 1;
         }
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
-        // from the newest snapshot and all records after it, so if this record is the first after that snapshot, the
-        // two are contiguous. Older records that end in a gap are irrelevant.
+        // from the newest snapshot and all records after it, so if this record is the first after that snapshot, no
+        // transaction is missing between the snapshot and the record. Older records that end in a gap are irrelevant.
         if (snapshots.isEmpty()) {
             return first == storage.log().firstZxid() ? 0 : first;
         }

@@ -50,7 +50,8 @@ final class ArchivedLog {
             Entry entry =
                     summarize(segments.get(i), closed && segments.get(i + 1).firstZxid() <= zxidMax, zxidMax);
             for (SegmentSummary.Run run : entry.summary().runs()) {
-                // The unreadable records may have been the last ones of an epoch, which the zxids would not show.
+                // After a corrupt segment, mark this run as preceded by a gap. The unreadable records may have been the
+                // last ones of an epoch, and the zxids alone would not reveal that they are missing.
                 runs.add(afterCorruption ? new SegmentSummary.Run(run.first(), run.last(), run.first() - 1) : run);
                 afterCorruption = false;
             }
@@ -105,7 +106,10 @@ final class ArchivedLog {
                 : entries.get(entries.size() - 1).summary().lastTime();
     }
 
-    /** Passes on the transactions in {@code (after, last]} that may change the scope, and possibly others. */
+    /**
+     * Passes the visitor every transaction in {@code (after, last]} that may change a znode in the scope. The visitor
+     * may also receive unrelated transactions.
+     */
     void replay(Scope scope, long after, long last, Consumer<LoggedTxn> visitor) {
         long done = after;
         for (Entry entry : entries) {
@@ -161,7 +165,10 @@ final class ArchivedLog {
         }
     }
 
-    /** Moves to the first record with at least this zxid, which the summary has shown to exist. */
+    /**
+     * Advances the reader to the first record with at least this zxid. The segment's summary must show that such a
+     * record exists.
+     */
     private void advance(SegmentReader reader, long zxid) {
         do {
             checkpoint.run();

@@ -19,10 +19,13 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
     private static final int ALIGNED_CELLS_MAX = 250_000;
     private static final int ROW_BYTES = 16;
 
-    /** Data with more lines is compared only near its first difference. */
+    /** The maximum number of lines to compare. Longer data is compared only near its first difference. */
     private static final int COMPARED_LINES_MAX = 10_000;
 
-    /** A line may have this many characters for each line that the diff may have. */
+    /**
+     * Scales the length limit of a line with the size of the diff: a line is shortened if it has more characters than
+     * this factor times the maximum number of lines.
+     */
     private static final int CHARS_PER_LINE = 10;
 
     /** Compares two values, either of which may be absent. */
@@ -184,7 +187,10 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
             return next;
         }
 
-        /** Returns the line that replaces, or is replaced by, a line; or the line itself if there is none. */
+        /**
+         * Returns the counterpart of a changed line: the added line for a removed one, or the removed line for an added
+         * one. Returns the line itself if it has no counterpart.
+         */
         private static String replacement(List<Edit> hunk, int index) {
             char sign = hunk.get(index).sign();
             int other = sign == '-' ? index + 1 : index - 1;

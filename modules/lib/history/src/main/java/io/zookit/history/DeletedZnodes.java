@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * therefore includes what other sessions wrote to the subtree while the deletion was running.
  */
 final class DeletedZnodes {
-    /** Other deletes within this time before the deletion may belong to the same mistake. */
+    /**
+     * The time window before the deletion in which other deletes are reported, because they may belong to the same
+     * mistake.
+     */
     private static final long NEARBY_MILLIS = 10 * 60_000;
 
     private final Timeline timeline;
@@ -34,7 +37,11 @@ final class DeletedZnodes {
         this.deletion = deletion;
     }
 
-    /** @param later a deletion within the recreated subtree, which the user may have meant instead */
+    /**
+     * Replays the deletion and returns the znodes that it removed.
+     *
+     * @param later a later deletion, made after the subtree was recreated, which the user may have meant instead
+     */
     DeletedSubtree collect(@Nullable Deletion later) {
         Scope scope = new Scope(top, true, true);
         SubtreeState state = timeline.stateAt(scope, deletion.firstZxid() - 1);
@@ -66,7 +73,11 @@ final class DeletedZnodes {
         return new DeletedSubtree(deletion, new PastSubtree(deletion.firstZxid() - 1, deleted, ancestors), notes);
     }
 
-    /** A parent that the server or another session removed is needed too. If a path was deleted twice, the first znode is the original. */
+    /**
+     * Records a deleted znode if the deletion's session removed it. Also records an ancestor of a recorded znode that
+     * the server or another session removed, because its descendants cannot be restored without it. If a path was
+     * deleted twice, keeps the first znode, which is the original.
+     */
     private void add(ZnodeChange change, HeapBudget budget) {
         PastZnode znode = change.before();
         if (znode == null || !change.isDeletion() || change.type() == OpCode.CLOSE_SESSION) {

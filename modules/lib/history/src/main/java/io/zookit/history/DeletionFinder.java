@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * deletes by session. A series ends when its session pauses or makes another kind of write in the subtree.
  */
 final class DeletionFinder implements Consumer<LoggedTxn> {
-    /** The session that was idle longest is forgotten when there are more. */
+    /** The maximum number of tracked sessions. Beyond it, the session that has been idle longest is dropped. */
     private static final int SESSIONS_MAX = 10_000;
 
     private final Scope scope;
@@ -69,7 +69,10 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
         }
     }
 
-    /** The server removes a container after a client has emptied it. That client's deletion is the one to revert. */
+    /**
+     * Handles a container or TTL znode that the server deleted. If the znode is the top of the subtree and a client
+     * emptied it before, selects that client's deletion as the one to revert.
+     */
     private void removedByServer(TxnHeader header, String path) {
         if (path.equals(scope.path())) {
             boolean emptied = latest != null && (ofTop == null || latest.lastZxid() > ofTop.lastZxid());

@@ -52,7 +52,7 @@ public final class History {
         this.limits = limits;
     }
 
-    /** Returns how far the history reaches. */
+    /** Returns the range of zxids and times that the history covers. */
     public HistoryRange range() {
         return query(Timeline::range);
     }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param gaps the parts of the range that cannot be reconstructed, oldest first
  */
 public record HistoryRange(long fromZxid, long fromTime, long toZxid, long toTime, List<Gap> gaps) {
-    /** The states between two zxids are not available. Those at both zxids are. */
+    /** A range of zxids for which the tree cannot be reconstructed. Both bounds are exclusive. */
     public record Gap(long afterZxid, long untilZxid) {}
 
     /** Returns the range as a sentence. */

@@ -101,7 +101,7 @@ public final class IndexDirectory {
         }
     }
 
-    /** Deletes the files of all other segments. */
+    /** Deletes the index files of all segments that are not in the list. */
     void retain(List<Segment> segments) {
         if (!Files.isDirectory(directory)) {
             return;

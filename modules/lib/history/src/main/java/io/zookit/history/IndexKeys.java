@@ -29,7 +29,10 @@ final class IndexKeys {
 
     static final char PATH_END = '\0';
 
-    /** Longer paths share a key. The records are filtered after decoding anyway. */
+    /**
+     * The maximum number of path characters in a key. Longer paths with the same prefix share a key, which is harmless
+     * because the records are filtered by path after decoding.
+     */
     private static final int PATH_CHARS_MAX = 200;
 
     private IndexKeys() {}

@@ -33,7 +33,7 @@ final class IndexWriter {
         this.table = table;
     }
 
-    /** Returns false, and leaves the table incomplete, if the segment is corrupt. */
+    /** Writes the index. Returns false, and leaves the table incomplete, if the segment is corrupt. */
     boolean write(String fingerprint, Runnable checkpoint) {
         SegmentSummary summary = SegmentSummary.read(reader, Long.MAX_VALUE, () -> {
             checkpoint.run();

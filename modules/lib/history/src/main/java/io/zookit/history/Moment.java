@@ -30,7 +30,7 @@ public record Moment(long value, boolean isTime) {
         return new Moment(zxid, false);
     }
 
-    /** Returns the moment after the transactions that are not later than a time. */
+    /** Returns the moment just after all transactions with a timestamp at or before the given time. */
     public static Moment ofTime(long timeMillis) {
         return new Moment(timeMillis, true);
     }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the index of one transaction log file. See {@link IndexKeys} for the layout. */
 record SegmentIndex(SortedTables.Reader table, int batches, SegmentSummary summary) implements AutoCloseable {
-    /** Returns the index, or closes the table and returns {@code null} if it belongs to other content. */
+    /**
+     * Reads the index from a table. Closes the table and returns {@code null} if the index has another layout version
+     * or does not match the segment's fingerprint.
+     */
     static @Nullable SegmentIndex of(SortedTables.Reader table, String fingerprint) {
         List<JuteReader> found = new ArrayList<>();
         scan(table, IndexKeys.SUMMARY, value -> found.add(JuteReader.of(value)));

@@ -59,7 +59,7 @@ final class SubtreeState implements SnapshotSink {
         return budget;
     }
 
-    /** Returns the newest transaction that has left a trace in the snapshot. */
+    /** Returns the zxid of the newest transaction whose effects the snapshot may contain. */
     long newestZxid() {
         return newestZxid;
     }
@@ -70,8 +70,8 @@ final class SubtreeState implements SnapshotSink {
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         checkpoint.run();
-        // Snapshots of old ZooKeeper versions do not record that they are fuzzy. The config znode is set outside of the
-        // log.
+        // Derive the newest zxid from the stats, because snapshots of old ZooKeeper versions do not record that they
+        // are fuzzy. Skip the config znode, which can be updated without a logged transaction.
         if (!path.equals(ZnodePath.CONFIG)) {
             newestZxid = Math.max(newestZxid, Math.max(stat.mzxid(), stat.pzxid()));
         }
@@ -168,7 +168,10 @@ final class SubtreeState implements SnapshotSink {
         forget(znodes.remove(path));
     }
 
-    /** Old logs do not list the ephemeral znodes of a session. */
+    /**
+     * Deletes the ephemeral znodes of a closed session. Old logs do not list them in the transaction, so the znodes
+     * that the session is known to own are deleted too.
+     */
     private void closeSession(TxnHeader header, Txn.CloseSession close, Consumer<ZnodeChange> listener) {
         Set<String> paths = new TreeSet<>(ephemerals.getOrDefault(header.sessionId(), Set.of()));
         List<String> listed = close.paths();

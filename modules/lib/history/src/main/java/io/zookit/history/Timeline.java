@@ -55,7 +55,8 @@ final class Timeline {
     /**
      * Computes the spans.
      *
-     * @param stored the zxids of the snapshots, listed before the log so that none is ahead of it
+     * @param stored the zxids of the snapshots, which must be listed before the log files are, so that no snapshot is
+     *     newer than the end of the log
      */
     Timeline(SnapshotStore snapshots, NavigableSet<Long> stored, ArchivedLog log, QueryLimits limits) {
         this.snapshots = snapshots;
@@ -82,7 +83,11 @@ final class Timeline {
         }
     }
 
-    /** A purged log may begin with the first transaction of an epoch too. The digest of a new session distinguishes the two. */
+    /**
+     * Returns whether the log starts from the empty tree. The first zxid does not prove this, because a purged log may
+     * also begin with the first transaction of an epoch. If that transaction creates a session, its digest shows
+     * whether the tree was empty.
+     */
     private boolean beginsWithEmptyTree() {
         if (log.runs().isEmpty()) {
             return stored.isEmpty();
@@ -103,15 +108,15 @@ final class Timeline {
         return Zxid.epoch(run.first()) <= 1;
     }
 
-    /** Returns the last zxid to which the log leads from a snapshot. */
+    /** Returns the last zxid that can be reached by replaying the log from a snapshot without a gap. */
     private long reach(long base) {
         long last = base;
         for (SegmentSummary.Run run : log.runs()) {
             if (run.last() <= last) {
                 continue;
             }
-            // The zxids do not show whether an epoch is complete. A snapshot between two epochs may contain missing
-            // transactions.
+            // The zxids do not show whether the log has all transactions of an epoch. If a snapshot lies between two
+            // epochs, assume a gap, because the snapshot may contain transactions that the log lacks.
             Long snapshot = stored.higher(last);
             boolean nextEpoch = Zxid.follows(run.first(), last)
                     && run.previous() <= last
@@ -163,7 +168,8 @@ final class Timeline {
     }
 
     /**
-     * Returns the span for a zxid. If two adjacent spans have no gap, the zxids between them belong to the first span.
+     * Returns the span that contains a zxid, or {@code null}. If no transaction is missing between two adjacent spans,
+     * the zxids between them belong to the earlier span.
      */
     private @Nullable Span spanOf(long zxid) {
         for (int i = spans.size() - 1; i >= 0; i--) {
@@ -218,7 +224,10 @@ final class Timeline {
         return new Base(zxid, state);
     }
 
-    /** Returns the newest transaction that has left a trace in a snapshot, or {@code null} if the snapshot is unreadable. */
+    /**
+     * Returns the zxid of the newest transaction whose effects a snapshot may contain, or {@code null} if the snapshot
+     * is unreadable.
+     */
     private @Nullable Long newestZxidIn(long snapshot) {
         if (!newestZxids.containsKey(snapshot)) {
             load(snapshot, new Scope("/", false, false));
@@ -226,7 +235,11 @@ final class Timeline {
         return newestZxids.get(snapshot);
     }
 
-    /** Returns whether transactions are missing before a span. A snapshot that is named after the start of an epoch may add nothing. */
+    /**
+     * Returns whether transactions are missing before a span. If the span starts with a snapshot whose zxid is the
+     * start of an epoch (counter 0), there is a gap only if that snapshot is unreadable or contains changes newer than
+     * the previous span.
+     */
     boolean hasGapBefore(int span) {
         long base = spans.get(span).first();
         Long newest = Zxid.counter(base) == 0 ? newestZxidIn(base) : null;
@@ -282,7 +295,10 @@ final class Timeline {
         return zxid == lastLoggedZxid() ? log.lastTime() : snapshots.completedMillis(zxid);
     }
 
-    /** Returns the zxid up to which transactions are not later than a moment. The state at that zxid need not be available. */
+    /**
+     * Converts a moment to a zxid. For a time, returns the zxid just before the first transaction with a later
+     * timestamp. The state at that zxid need not be available.
+     */
     long boundOf(Moment moment) {
         if (!moment.isTime()) {
             return moment.value();

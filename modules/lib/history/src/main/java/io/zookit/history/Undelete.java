@@ -33,7 +33,10 @@ public final class Undelete {
     private static final int WINDOW_BYTES = 256 * 1024;
     private static final int PATHS_MAX = 100;
 
-    /** Data of this size is sent in a setData of its own, because any longer request could exceed {@code jute.maxbuffer}. */
+    /**
+     * The size threshold for large data. Large data is sent in a separate setData request, because a create request
+     * also carries the ACL and could exceed {@code jute.maxbuffer}.
+     */
     private static final int LARGE_BYTES = 900_000;
 
     private static final String TEMPORARY_CHILD = "zookit-undelete-counter";
@@ -117,7 +120,10 @@ public final class Undelete {
         each(fresh.stream().filter(Undelete::isLarge).toList(), this::sendData, this::requireSuccess);
     }
 
-    /** Runs last, because creating the children advances the counters too. */
+    /**
+     * Raises the sequence counters of the znodes to their values before the deletion. Must run last, because creating
+     * the children also advances the counters.
+     */
     private void raiseCounters(List<PastZnode> all) {
         List<PastZnode> low = new ArrayList<>();
         List<PastZnode> parents =
@@ -165,7 +171,10 @@ public final class Undelete {
         }
     }
 
-    /** The header of a rejected multi reports success. Its parts have the type ERROR. */
+    /**
+     * Counts a multi that failed to raise a counter or version. The response header reports success even for a rejected
+     * multi, so this method also checks whether the first result has the type ERROR.
+     */
     private void countFailure(PastZnode znode, InProcessSession.Response response) {
         JuteReader body = response.body();
         if (response.error() != ErrorCode.OK.code() || body.readInt() == OpCode.ERROR.code()) {
@@ -177,7 +186,10 @@ public final class Undelete {
         return znode.heapBytes() > LARGE_BYTES;
     }
 
-    /** The separate setData of large data adds one to the version. */
+    /**
+     * Returns the data version to set when a znode is recreated. For large data it is one less than the original
+     * version, because the separate setData request increments it.
+     */
     private static int versionToRaise(PastZnode znode) {
         return znode.stat().version() - (isLarge(znode) ? 1 : 0);
     }

@@ -88,7 +88,10 @@ final class HttpConnections {
         }
     }
 
-    /** A port without connections has no timer, and does not wake up. */
+    /**
+     * Schedules the next check of the connection deadlines. Nothing is scheduled while there are no connections, so an
+     * idle port does not wake the event loop.
+     */
     private void scheduleSweep() {
         if (nextSweep == null && !oldestFirst.isEmpty() && !loop.isShuttingDown()) {
             nextSweep = loop.schedule(this::sweep, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
@@ -103,7 +106,8 @@ final class HttpConnections {
 
     /** Closes all connections, then interrupts the handlers. In the reverse order an interrupted handler could still respond. */
     void close() {
-        // Runs after pending registrations, which the shutdown of the loop would miss.
+        // Close the connections in a task, which runs after pending registrations. Shutting down the loop alone would
+        // miss the connections that are not registered yet.
         loop.execute(() -> List.copyOf(oldestFirst).forEach(HttpExchange::close));
         loop.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly();
         pools.close();

@@ -33,7 +33,10 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     static final long QUEUE_MILLIS = 10_000;
     /** The time a client has to send or read each part of a body. */
     static final long TRANSFER_MILLIS = 60_000;
-    /** Younger connections are never evicted: in a burst their requests are still in transit. */
+    /**
+     * The minimum age at which a connection may be evicted. During a burst, the requests of newer connections may still
+     * be in transit.
+     */
     static final long EVICTION_GRACE_MILLIS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);

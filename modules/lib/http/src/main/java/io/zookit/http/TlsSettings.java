@@ -22,7 +22,8 @@ import javax.net.ssl.SSLException;
 public record TlsSettings(String prefix, Setting need, Setting want) {
     private static final String CLIENT_AUTH = "ssl.clientAuth";
     /**
-     * The settings that ZooKeeper's configuration shares with other ports. The others can be set for this port alone.
+     * The prefixes of the settings that have a standard ZooKeeper key, which other ports share. All other TLS settings
+     * have no such alias and apply only to this port.
      */
     private static final List<String> STANDARD =
             List.of("ssl.keyStore.", "ssl.trustStore.", "ssl.enabledProtocols", "ssl.ciphersuites");

@@ -109,7 +109,8 @@ public final class LoginSection {
     }
 
     private static Configuration ofFile(String file) throws LoginException {
-        // For the JDK, a leading = means that only this file is used. That is always the case here.
+        // In the JDK's syntax, a leading = means "use only this file". This class never reads other files, so the = is
+        // ignored.
         String place = file.startsWith("=") ? file.substring(1) : file;
         URI uri = place.startsWith("file:") ? URI.create(place) : Path.of(place).toUri();
         if (!Files.isReadable(Path.of(uri))) {

@@ -72,7 +72,10 @@ public final class SnapshotReader {
         return count;
     }
 
-    /** The lists are held in memory before any checksum confirms their counts, so the counts are checked against the limit of the input. */
+    /**
+     * Reads the ACL table. The ACLs are held in memory before any checksum is verified, so their size is checked
+     * against the input's size limit to keep a corrupt count from exhausting the heap.
+     */
     private void readLists() throws IOException {
         long totalBytes = 0;
         for (int left = count("access lists"); left > 0; left--) {

@@ -16,7 +16,10 @@ final class AddressBook {
     private final Map<Long, Endpoint> responded = new HashMap<>();
     private final Map<Long, Endpoint> plainPorts = new HashMap<>();
     private final Map<Long, Endpoint> securePorts = new HashMap<>();
-    /** Whether a member has responded on another port than its server line names, as it does on a TLS port that the lines omit. */
+    /**
+     * Whether a member has responded on a different port than the one in its server line. This happens if the queries
+     * use a TLS port that the server lines omit.
+     */
     private boolean linesNameOtherPorts;
 
     /** @param secure whether queries use TLS */
@@ -61,7 +64,8 @@ final class AddressBook {
                 .filter(named -> !linesNameOtherPorts
                         && tls.filter(port -> port.port() == named.port()).isEmpty())
                 .or(() -> Optional.ofNullable(plainPorts.get(member.id())).map(member::reachable))
-                // Another host's loopback address would lead to a server on this host.
+                // Ignore the loopback address of a remote member, because connecting to it would reach this host
+                // instead.
                 .filter(address ->
                         !address.isLoopback() || member.quorumAddress().isLoopback())
                 .or(() -> lastResponded(member.id()));

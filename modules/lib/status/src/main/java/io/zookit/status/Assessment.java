@@ -59,7 +59,10 @@ final class Assessment {
                 : Zxid.epoch(Objects.requireNonNullElse(seen.report().number(Field.ZXID), 0L));
     }
 
-    /** Returns the number of transactions by which a member is behind. Across epochs, only those of the leader's last epoch can be counted. */
+    /**
+     * Returns the number of transactions by which a member is behind the leader. If their last zxids are in different
+     * epochs, only the transactions of the leader's last epoch are counted.
+     */
     static Optional<Long> lag(Observation member, Observation leader) {
         Long own = member.report().number(Field.ZXID);
         Long newest = leader.report().number(Field.ZXID);
@@ -72,7 +75,10 @@ final class Assessment {
         return Optional.of(Zxid.epoch(own) == Zxid.epoch(newest) ? newest - own : Zxid.counter(newest));
     }
 
-    /** Applies the leader's view to a member that is running but cannot be queried. */
+    /**
+     * Derives the state of a member that is running but cannot be queried from the leader's report of whether that
+     * member is connected.
+     */
     private Observation asRelayed(Observation seen, MemberStatus witness) {
         Long id = seen.id();
         String connected =

@@ -23,8 +23,8 @@ final class ElectionMerge {
                 .toList();
         List<Election> merged = new ArrayList<>();
         if (!hasLeader) {
-            // The latest record marks the loss of the quorum; earlier records come from members that were partitioned
-            // before that.
+            // Report the unfinished election that started last, which marks the loss of the quorum. Earlier ones come
+            // from members that were partitioned before the quorum was lost.
             all.stream()
                     .filter(election -> election.result() == null)
                     .max(Comparator.comparingLong(Election::startMillis))

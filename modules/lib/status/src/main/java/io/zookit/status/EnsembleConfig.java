@@ -114,7 +114,10 @@ public record EnsembleConfig(
         return OptionalInt.of(failures - 1);
     }
 
-    /** The worst case is that the heaviest members fail first. */
+    /**
+     * Returns the smallest number of failures after which the running members no longer have a majority of the total
+     * weight. Assumes the worst case, in which the members with the highest weights fail first.
+     */
     private int failuresToLoseMajority(List<Long> running, long total) {
         List<Long> heaviestFirst = running.stream()
                 .map(this::weight)

@@ -92,11 +92,13 @@ public final class StatusCollector {
                     member -> discover(member, usualPort, taken),
                     member -> late(book.find(member).orElse(null)).withId(member.id())));
         }
-        // The first responses are outdated after a timeout, during which an election may have begun or ended.
+        // If a probe has timed out, query the responding members again: an election may have begun or ended during the
+        // wait.
         if (all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
             refresh(all, Observation::responded, self, local);
         }
-        // A member that is sampled before its leader appears to lag under load. A later sample shows only real lag.
+        // Query lagging members again. Under load, a member that was queried before its leader appears to lag; a sample
+        // taken after the leader's shows only real lag.
         Optional<Observation> leader = Assessment.leader(all);
         if (leader.isPresent()) {
             refresh(
@@ -133,7 +135,10 @@ public final class StatusCollector {
                 .toList();
     }
 
-    /** Assigns the given addresses that have not reported an id to members, where that is unambiguous. */
+    /**
+     * Determines the server id for each given address that did not report one, if the address matches exactly one
+     * member.
+     */
     private void assignIds(EnsembleConfig members, List<Observation> all) throws InterruptedException {
         List<Observation> anonymous = all.stream()
                 .filter(seen -> seen.id() == null && !seen.hasRole("standalone"))
@@ -180,8 +185,9 @@ public final class StatusCollector {
     }
 
     /**
-     * Probes a member whose address was not given. If the address is not known either, it assumes the port of the first given address, since most
-     * ensembles use the same client port on every host. Runs on a probe thread, while the address book does not change.
+     * Probes a member whose address the caller did not supply. If the address book has no address for it either,
+     * assumes the client port of the first supplied address, since most ensembles use the same client port on every
+     * host. Runs on a probe thread; the address book is not modified during that time.
      */
     private Observation discover(ServerLine member, int usualPort, Set<Endpoint> taken) {
         Optional<Endpoint> known = book.find(member);
@@ -206,7 +212,7 @@ public final class StatusCollector {
             if (failure.kind() == ProbeException.Kind.NO_RESPONSE || failure.kind() == ProbeException.Kind.REJECTED) {
                 return failed;
             }
-            // The address may be wrong, or a firewall may block only the client port.
+            // Try the election port too: the client address may be wrong, or a firewall may block only the client port.
             Observation second = known.isPresent()
                     ? checkPort(member, member.electionAddress(), address, "client port: " + failure.getMessage())
                     : checkPort(member, member.electionAddress(), null, unknown);
@@ -253,7 +259,7 @@ public final class StatusCollector {
             Observation now = local == null || remote.contains(before)
                     ? fresh.get(remote.indexOf(before))
                     : Observation.of(Objects.requireNonNull(before.address()), local.get(), null);
-            // A load balancer may have selected another member this time.
+            // Ignore a response with a different id: a load balancer may have routed this query to another member.
             if (now.id() == null || now.id().equals(before.id())) {
                 all.set(all.indexOf(before), now.withId(before.id()));
             }

@@ -56,7 +56,8 @@ final class EncryptedKeys {
         Cipher cipher = scheme.equals(PBES2) ? pbes2(algorithm.child(1), password) : pbes1(scheme, encrypted, password);
         byte[] ciphertext = info.child(1).octets();
         try {
-            // A wrong password yields valid padding once in 256 times, so the result is parsed too.
+            // A wrong password yields valid padding once in 256 attempts, so also parse the result to detect a wrong
+            // password.
             return Der.sequence(cipher.doFinal(ciphertext)).encoded();
         } catch (BadPaddingException | IOException garbage) {
             UnrecoverableKeyException wrongPassword = new UnrecoverableKeyException("wrong password");
@@ -102,7 +103,10 @@ final class EncryptedKeys {
         return found;
     }
 
-    /** The older schemes of PKCS#5 and PKCS#12, where one identifier names both the derivation and the cipher. */
+    /**
+     * Creates the cipher for the older schemes of PKCS#5 and PKCS#12, in which one identifier specifies both the key
+     * derivation and the cipher.
+     */
     private static Cipher pbes1(String scheme, byte[] encrypted, String password) throws NoSuchAlgorithmException {
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);

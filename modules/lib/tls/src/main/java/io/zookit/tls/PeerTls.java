@@ -123,7 +123,7 @@ public final class PeerTls {
      * @return the cause and the fixes, or empty if the certificate will be accepted
      */
     public Optional<String> nameMismatch(Collection<String> hosts) {
-        // With a wildcard address in its own line, a server does not know the name that the others have for it.
+        // Skip wildcard addresses: they do not reveal the host name that the other members use for this server.
         List<String> specific = hosts.stream()
                 .filter(host -> !ANY_ADDRESS.matcher(host).matches())
                 .toList();
@@ -191,7 +191,7 @@ public final class PeerTls {
         return link.agreed(link.sockets().createSocket(socket, new ByteArrayInputStream(begun), true), false);
     }
 
-    /** The handshake of one connection, with the hosts that its peer may have. */
+    /** Performs the handshake of one connection, and holds the host names that are accepted for its peer. */
     private final class Link {
         private final ServerContext context = files.current();
         private final Collection<String> hosts;

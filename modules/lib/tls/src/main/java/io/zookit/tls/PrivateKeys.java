@@ -35,7 +35,8 @@ final class PrivateKeys {
      * @throws GeneralSecurityException if the runtime cannot sign with this type of key
      */
     static Optional<PrivateKey> decodeFor(PublicKey publicKey, Der key) throws GeneralSecurityException, IOException {
-        // Only PKCS#8 has an algorithm identifier after the version. The other formats get that of the public key.
+        // Only PKCS#8 has an algorithm identifier after the version. Wrap a key of another format in PKCS#8, using the
+        // public key's algorithm identifier.
         byte[] pkcs8 = key.child(1).tag() == Der.SEQUENCE
                 ? key.encoded()
                 : Der.encode(
@@ -53,7 +54,8 @@ final class PrivateKeys {
     }
 
     /**
-     * Returns whether two keys are a pair. A key type that this class does not know is left to the handshake.
+     * Returns whether two keys are a pair. Returns true for a key type that this class does not support; a mismatch
+     * then fails the TLS handshake.
      *
      * @throws GeneralSecurityException if the runtime cannot sign with this type of key
      */

@@ -41,7 +41,10 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
 
     /** Size of the session resumption cache. The JDK's default is about 20,000, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;
-    /** A resumed session is not validated again, so a client can connect this long after its certificate is invalid. */
+    /**
+     * The lifetime of a cached TLS session. A resumed session is not validated again, so a client can still connect for
+     * this long after its certificate has become invalid.
+     */
     private static final int SESSION_SECONDS = 3600;
 
     /**

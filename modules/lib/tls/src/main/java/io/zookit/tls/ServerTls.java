@@ -52,8 +52,8 @@ public final class ServerTls {
     private final ExpiryWarning expiry = new ExpiryWarning();
     private byte[] seen = {};
     /**
-     * Digest of the files that were unusable at the previous check. An error is logged only if they are still the same,
-     * because related files are often updated one after another.
+     * Digest of the files that were unusable at the previous check. An error is logged only if the files are unchanged
+     * at the next check, because related files are often updated one after another.
      */
     private byte[] doubted = {};
 
@@ -147,7 +147,7 @@ public final class ServerTls {
      *     has a cause if the problem is in a file, in which case a retry may succeed
      */
     public static ServerTls open(Settings settings, ServerClock clock, String prefix) {
-        // The canonical name is returned only if it resolves to the address again.
+        // getCanonicalHostName returns a name only if a forward lookup of that name yields the same address.
         return open(settings, clock, prefix, InetAddress::getCanonicalHostName);
     }
 

@@ -136,7 +136,10 @@ final class Stores {
         }
     }
 
-    /** Returns the trusted entries. A store without any may be a key store with a self-signed certificate that all servers share. */
+    /**
+     * Returns the store's trusted certificate entries. If it has none, returns its self-signed certificates instead,
+     * because the store may be a key store that all servers share.
+     */
     private static List<Certificate> trustedEntries(StoreContent content) throws StoreException, KeyStoreException {
         KeyStore store = binary(content);
         if (store.size() == 0 && content.type() == StoreType.PKCS12) {

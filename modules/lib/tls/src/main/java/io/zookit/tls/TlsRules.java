@@ -27,7 +27,10 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     private static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
 
     private static final String NEWEST = "TLSv1.3";
-    /** The default for clients and between servers: ZooKeeper before 3.9 enables only TLS 1.2. */
+    /**
+     * The default protocols for clients and between servers. TLS 1.2 is included because ZooKeeper before 3.9 enables
+     * no other version.
+     */
     private static final String EITHER = "TLSv1.3,TLSv1.2";
     /** Occurs only in the names of suites for TLS 1.2 and earlier; TLS 1.3 suites do not name a key exchange. */
     private static final String BEFORE_NEWEST = "_WITH_";

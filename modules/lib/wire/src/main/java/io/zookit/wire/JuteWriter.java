@@ -91,7 +91,10 @@ public final class JuteWriter {
         }
     }
 
-    /** Keeps a shared buffer at exactly this position: its length prefix precedes it, so it was written earlier. */
+    /**
+     * Discards the shared buffers after a position. A buffer at exactly that position is kept, because it belongs to
+     * the length prefix that precedes the position.
+     */
     private void forgetSharedAfter(List<Shared> all, int position) {
         int last = all.size() - 1;
         while (last >= 0 && all.get(last).position() > position) {

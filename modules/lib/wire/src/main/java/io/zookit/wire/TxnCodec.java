@@ -140,8 +140,9 @@ public final class TxnCodec {
     }
 
     /**
-     * Reads a closeSession body. Apache ZooKeeper omits the path list if closeSessionTxn.enabled=false. A digest in its
-     * place cannot be mistaken for a valid list, because that list would have two empty paths.
+     * Reads a closeSession body. Apache ZooKeeper omits the path list if closeSessionTxn.enabled=false. A digest may
+     * then follow the header directly. It cannot be mistaken for a valid list, because its bytes would decode as two
+     * empty paths.
      */
     private static Txn readCloseSession(JuteReader reader) {
         if (reader.remaining() == 0 || (reader.remaining() == DIGEST_BYTES && reader.peekInt() == DIGEST_VERSION)) {

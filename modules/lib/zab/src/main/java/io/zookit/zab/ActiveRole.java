@@ -106,7 +106,7 @@ abstract class ActiveRole {
         return Collections.emptySortedSet();
     }
 
-    /** Called when the membership or the set of synchronized learners has changed. Must have no effects. */
+    /** Called when the membership or the set of synchronized learners has changed. Must not call {@link ZabEffects}. */
     void membersChanged() {}
 
     /** Called when this server's attributes have changed. */

@@ -92,8 +92,8 @@ final class Broadcast implements BroadcastState {
             return false;
         }
         if (begun && !full && nextLeader == Membership.NO_SERVER && Zxid.epoch(zxid) > epoch) {
-            // The proposer requests a later epoch. Accepting that epoch forces the next leader that this server joins
-            // to choose a higher one.
+            // The proposer requests a later epoch. Record it as this server's accepted epoch, which forces the next
+            // leader that this server joins to choose an even higher epoch.
             core.epochs.accept(Zxid.epoch(zxid));
             core.startElection("restored data requires an epoch after " + Zxid.epoch(zxid));
             return false;
@@ -270,8 +270,9 @@ final class Broadcast implements BroadcastState {
     }
 
     /**
-     * Steps down once the reconfiguration is also committed locally; it may have become durable on a quorum of other
-     * servers first. A local client that requested it thus gets its response before this server stops serving.
+     * Steps down for the designated leader, but only after the reconfiguration is committed locally, which can be later
+     * than on a quorum of other servers. Waiting ensures that a local client that requested the reconfiguration gets
+     * its response before this server stops serving.
      */
     private void handOverIfDone() {
         core.commit(committedZxid);

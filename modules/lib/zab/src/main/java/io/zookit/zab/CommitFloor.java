@@ -20,15 +20,18 @@ final class CommitFloor {
     private static final int SAVE_PAUSE_MILLIS = 2_000;
 
     /**
-     * The number of times that a leader's epoch may be below the commit floor before the conflict is reported. A
-     * replaced leader may not have detected the change yet.
+     * The number of times that this server tolerates a leader with an epoch below that of the commit floor before it
+     * reports a conflict. Such a leader may simply not have detected yet that it was replaced.
      */
     private static final int OUTRANKED_MAX = 3;
 
     /** The minimum interval between reports of a conflict. */
     private static final int SAY_AGAIN_MILLIS = 60_000;
 
-    /** How long to wait for a voter to discard a conflicting history without writes before the conflict is reported. */
+    /**
+     * How long to wait before reporting a conflict with a voter whose history has no client writes. That voter is
+     * expected to discard its history in the meantime.
+     */
     private static final int DISCARD_PATIENCE_MILLIS = 5_000;
 
     private final Core core;
@@ -72,8 +75,8 @@ final class CommitFloor {
     }
 
     /**
-     * Returns when the next save is due. A newly known origin is saved immediately: without it, a server with the
-     * ensemble's remaining data could not show the others that they have lost theirs.
+     * Returns when the next save is due. A newly known origin is saved immediately: if this server becomes the only one
+     * with the ensemble's data, it needs the origin to prove to the other servers that they have lost their data.
      */
     private long dueMillis() {
         boolean firstOrigin = savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN;
@@ -118,8 +121,8 @@ final class CommitFloor {
     }
 
     /**
-     * Handles a leader whose epoch is below this server's accepted epoch. Reports a conflict if the epoch is repeatedly
-     * below that of the floor as well.
+     * Handles a leader whose epoch is below this server's accepted epoch. Reports a conflict if this happens repeatedly
+     * with an epoch that is also below the epoch of the commit floor.
      */
     void meetsEpoch(long leader, long epoch) {
         if (Zxid.epoch(zxid) > epoch && ++outranked >= OUTRANKED_MAX) {

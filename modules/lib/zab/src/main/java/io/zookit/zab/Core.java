@@ -67,16 +67,19 @@ final class Core {
     /** Whether this server lacks all or part of the data, and so must abstain once it finds a server with data. */
     private boolean yields;
 
-    /** Whether this server casts no vote: it has found a server with data, or was not allowed to vote from startup. */
+    /**
+     * Whether this server casts no vote, either because it has found a server with data or because it was not allowed
+     * to vote at startup.
+     */
     private boolean abstains;
 
     /**
-     * Whether this server may vote despite {@code abstains}, because too few servers have data and every voter has
-     * responded.
+     * Whether this server is allowed to vote despite {@code abstains} when too few servers have data for a quorum and
+     * every voter has responded.
      */
     private final boolean mayHelp;
 
-    /** The candidate that it votes for in that case, or {@link Membership#NO_SERVER}. */
+    /** The candidate that this server votes for under {@code mayHelp}, or {@link Membership#NO_SERVER}. */
     private long helped = Membership.NO_SERVER;
 
     private boolean dataLossReported;
@@ -156,7 +159,9 @@ final class Core {
         }
     }
 
-    /** Drops the pending reconfiguration because the leader's history supersedes the one that contained it. */
+    /**
+     * Drops the pending reconfiguration because the leader's history has replaced the local history that contained it.
+     */
     void forgetProposed() {
         proposedMembership(null);
     }
@@ -362,9 +367,10 @@ final class Core {
     }
 
     /**
-     * Returns the server to which this observer connects. Observers are spread over the followers by their ids, and try the next follower after each
-     * role. After twice as many failures in a row as there are followers, an observer connects to the leader, so that it can serve even if the
-     * followers lack the setting.
+     * Returns the server to which this observer connects. Observers are spread over the followers by their ids, and
+     * each new attempt uses the next follower. After twice as many consecutive failures as there are followers, an
+     * observer connects to the leader, so that it can serve even if no follower has {@code observerMasterPort}
+     * configured.
      */
     long chooseObserverMaster(long leader) {
         List<Long> followers =
@@ -468,8 +474,9 @@ final class Core {
 
     /**
      * Returns whether this leader must step down because its log is empty while a server that is looking for a leader
-     * has data and could lead. This happens when empty servers elected a leader before that server started; they now
-     * elect it instead. Its data cannot be from this leader's own epoch, or the leader would have it too.
+     * has data and could lead. This happens when empty servers elected a leader before that server started; the new
+     * election then chooses the server with data. That data cannot be from this leader's own epoch; otherwise this
+     * leader would have it too.
      */
     boolean mustStepDownFor(long serverId, ElectionNotification vote) {
         boolean hasData = vote.leader() == serverId && Zxid.counter(vote.zxid()) > 0;

@@ -22,10 +22,13 @@ final class Election {
     /** The round number of a probe, lower than that of any real round. */
     static final long NO_ROUND = 0;
 
-    /** A comment before the member list of a notification: the sender requests a response. */
+    /** A comment line that precedes the member list in a notification and requests a response from the receiver. */
     private static final String PROBE = "#probe\n";
 
-    /** A comment before the member list of a notification: the sender's leader has been silent for the heartbeat timeout. */
+    /**
+     * A comment line that precedes the member list in a notification and signals that the sender has received nothing
+     * from its leader for the heartbeat timeout.
+     */
     private static final String LEADER_SILENT = "#leaderSilent\n";
 
     private record Asked(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
@@ -215,7 +218,10 @@ final class Election {
         }
     }
 
-    /** Starts measuring silence at the beginning of an election. Silent voters are probed and then reconnected. */
+    /**
+     * Starts measuring how long each voter has sent nothing. Called when an election begins. A voter that stays silent
+     * is first probed, and then its link is replaced.
+     */
     void listen() {
         reach.listen(core.nowMillis());
     }

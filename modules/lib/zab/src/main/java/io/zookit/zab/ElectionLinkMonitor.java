@@ -60,8 +60,8 @@ final class ElectionLinkMonitor {
     }
 
     /**
-     * Returns whether a probe is due. No probe is sent shortly after a vote, because it would replace that vote if it
-     * is still waiting to be written.
+     * Returns whether a probe is due. No probe is sent shortly after a vote, because the probe would replace a vote
+     * that is still in the send queue.
      */
     boolean needsProbe(long serverId, long nowMillis) {
         Link link = links.get(serverId);

@@ -54,17 +54,18 @@ final class EmptyHistoryRule {
     /**
      * Returns whether this server must discard its history before a leader synchronizes it.
      *
-     * @param keptZxid the leader keeps this server's history up to here, or replaces it with a snapshot of this zxid
+     * @param keptZxid the zxid up to which the leader keeps this server's history, or the zxid of the snapshot that
+     *     replaces the history
      */
     boolean yieldsToLeader(long leader, long keptZxid) {
         return mayDiscard() && (keptZxid < core.floor.zxid() || hasDataOfUnprovenOrigin(leader));
     }
 
     /**
-     * Returns whether a server has a committed write but cannot be shown, by an equal origin, to continue this server's
-     * history. Zxids cannot show that, because separate histories use the same zxids. Discarding this server's history
-     * is safe in either case: if the other history does continue it, the quorum that holds the write also holds every
-     * earlier transaction.
+     * Returns whether another server has a committed write in a history that may be unrelated to this server's. Only
+     * equal origins prove that two histories are related, because unrelated histories use the same zxids. Discarding
+     * this server's history is safe even if the other history does continue it, because the quorum that holds the write
+     * also holds every earlier transaction.
      */
     private boolean hasDataOfUnprovenOrigin(long serverId) {
         FirstWrite theirs = core.election.firstWriteOf(serverId);

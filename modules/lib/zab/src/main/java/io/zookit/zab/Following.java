@@ -56,8 +56,9 @@ class Following extends LearnerRole {
     }
 
     /**
-     * Leaves the leader if a vote proves that it has lost its data, or if it has started a later election round before
-     * this server was synchronized, since it will not return to this round.
+     * Disconnects from the leader and starts a new election in two cases. In the first, another server's vote proves
+     * that this server and its leader have lost their data. In the second, the leader has started a later election
+     * round before this server was synchronized, and so will never lead in this round.
      */
     @Override
     void voteReceived(long serverId, ElectionNotification vote) {

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * the comment also signals that the sender has committed data.
  */
 public final class HistoryOrigin {
-    /** The origin of an empty history, or of one whose start is gone and whose origin no other member has reported. */
+    /**
+     * The value for an unknown origin. It applies if the history is empty, or if its first transaction is no longer in
+     * the log and no other member has reported the origin.
+     */
     public static final long UNKNOWN = 0;
 
     /** The length of a transaction header. */

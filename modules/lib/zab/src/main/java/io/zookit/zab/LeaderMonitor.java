@@ -40,7 +40,10 @@ final class LeaderMonitor {
         this.leader = leader;
     }
 
-    /** Adopts the timeout in the leader's heartbeat, and confirms a change at once. */
+    /**
+     * Applies the timeout in the leader's heartbeat. If the timeout has changed, immediately confirms it with a
+     * heartbeat to the leader.
+     */
     void heartbeat(int timeoutMillis) {
         if (timeoutMillis != timer.timeoutMillis()) {
             timer.restart(timeoutMillis, core.nowMillis());
@@ -89,7 +92,7 @@ final class LeaderMonitor {
         return suspects;
     }
 
-    /** Returns whether this server and a quorum have lost the leader. */
+    /** Returns whether this server and a quorum have lost contact with the leader. */
     boolean leaderHasFailed() {
         long oldest = timer.activeMillis() - timer.timeoutMillis();
         return suspects

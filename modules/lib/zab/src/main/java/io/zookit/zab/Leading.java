@@ -44,7 +44,10 @@ final class Leading extends ActiveRole {
     /** The last zxid of this leader's initial history. */
     private final long initialEnd;
 
-    /** This server's current epoch when it was elected. It has the newest history of a quorum, so no later epoch has committed anything. */
+    /**
+     * This server's current epoch when it was elected. An elected leader has the newest history in a quorum, so no
+     * transaction was committed in an epoch between that epoch and the new one.
+     */
     private final long previousEpoch;
 
     private Phase phase = Phase.DISCOVERY;
@@ -538,14 +541,15 @@ final class Leading extends ActiveRole {
     // ---- votes
 
     /**
-     * Steps down for a server with data, or as soon as too few voters support this server for it to reach a quorum,
-     * without waiting for the timeout.
+     * Steps down if this leader has no data and the sender has. Also steps down, without waiting for the timeout, as
+     * soon as too few voters support this server for it to reach a quorum.
      */
     @Override
     void voteReceived(long serverId, ElectionNotification vote) {
         if (core.mustStepDownFor(serverId, vote)) {
             core.startElection("server " + serverId + " has data, and this leader has none");
-            // Pass the vote on. It will not be resent, and without it the empty servers would elect each other again.
+            // Pass the vote to the new election. The sender will not resend it, and without it the empty servers would
+            // elect each other again.
             core.role().voteReceived(serverId, vote);
             return;
         }

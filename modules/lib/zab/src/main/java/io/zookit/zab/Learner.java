@@ -109,7 +109,10 @@ final class Learner {
         return supportsSupervision;
     }
 
-    /** Returns whether the learner has been sent a heartbeat timeout, and has not confirmed since that its heartbeats are off. */
+    /**
+     * Returns whether heartbeats are expected from the learner. They are expected from the time it is sent a heartbeat
+     * timeout until it confirms that it has disabled its heartbeats.
+     */
     boolean sendsHeartbeats() {
         return sendsHeartbeats;
     }

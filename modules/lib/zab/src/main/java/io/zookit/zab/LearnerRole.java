@@ -79,9 +79,9 @@ abstract class LearnerRole extends ActiveRole {
     private @Nullable Departure departure;
 
     /**
-     * A pending exit from this role, caused by a reconfiguration. It is delayed until the reconfiguration is committed
-     * locally, so that a client that requested it through this server gets its response before the server stops
-     * serving.
+     * A pending exit from this role, caused by a reconfiguration. The exit is delayed until the reconfiguration is
+     * committed locally, so that a client that requested it through this server gets its response before the server
+     * stops serving.
      */
     private record Departure(long zxid, String reason, long nextLeader) {}
 
@@ -137,14 +137,16 @@ abstract class LearnerRole extends ActiveRole {
     /**
      * Called when this server starts serving, before it passes the leader's commits to the replica.
      *
-     * @param relayFencing the leader's announcement of session fencing if it also supports relay channels
+     * @param relayFencing the leader's announcement of session fencing, or {@code null} unless the leader supports both
+     *     fencing and relay channels
      */
     void serving(long epoch, long committedZxid, QuorumMessage.@Nullable SessionFencing relayFencing) {}
 
     /**
      * Called when the leader has committed the transactions up to a zxid.
      *
-     * @param designatedLeader the next leader if the last one is a reconfiguration, otherwise {@link Membership#NO_SERVER}
+     * @param designatedLeader the next leader if the last transaction is a reconfiguration, otherwise
+     *     {@link Membership#NO_SERVER}
      */
     void committed(long zxid, long designatedLeader) {}
 
@@ -193,7 +195,7 @@ abstract class LearnerRole extends ActiveRole {
         } else if (link.isOverdue()) {
             refuse("the leader did not respond in time");
         } else if (step == Step.SERVING && core.storageIsStalled()) {
-            // Otherwise this server would keep serving reads from an increasingly stale state.
+            // Disconnect, because this server would otherwise keep serving reads from an increasingly stale state.
             refuse("this server's storage is stalled");
         } else {
             monitor.tick();
@@ -206,7 +208,7 @@ abstract class LearnerRole extends ActiveRole {
         monitor.voteReceived(serverId, vote, epoch);
         leaveIfLeaderHasFailed();
         if (core.role() != this) {
-            // The vote belongs to the election that has just started, and would not be resent soon.
+            // Pass the vote to the election that has just started, because the sender would not resend it soon.
             core.role().voteReceived(serverId, vote);
         }
     }
@@ -232,7 +234,7 @@ abstract class LearnerRole extends ActiveRole {
         }
     }
 
-    /** Reports the members under a leader that distributes no member states. */
+    /** Reports member status to the replica when the leader does not support member reports. */
     private void reportUnsupervised() {
         if (core.settings.supervises()) {
             core.directory.replace(List.of(MemberState.unknown(leader).withConnected(true)));
@@ -375,8 +377,8 @@ abstract class LearnerRole extends ActiveRole {
             supervised = core.settings.supervises() && (info.protocolVersion() & LearnerInfo.SUPERVISION) != 0;
             attributesChanged();
             promisedBefore = epoch == core.epochs.accepted();
-            // Save the mark before the accepted epoch. With only the epoch saved, servers without data could lead an
-            // epoch later than that of the data.
+            // Save the sync mark before the accepted epoch. If a crash left only the epoch saved, servers without data
+            // could start an epoch later than the one that contains the data.
             core.markMissingData(leader);
             if (!promisedBefore) {
                 core.epochs.accept(epoch);
@@ -387,9 +389,10 @@ abstract class LearnerRole extends ActiveRole {
 
     /**
      * Sends ACKEPOCH once the accepted epoch is durable. A current epoch of -1 excludes this server from the quorum
-     * whose promises and histories the leader relies on. It is sent in three cases: this server had already accepted
-     * this epoch, it has lost its data, or it is hiding its history to get a snapshot. Such a snapshot must come from a
-     * leader that has a quorum of other servers and can therefore take one that is recent enough.
+     * whose promises and histories the leader relies on. This server sends -1 in three cases: it had already accepted
+     * this epoch, it has lost its data, or it reports an empty history to force a SNAP synchronization. In the last
+     * case the leader must form its quorum from other servers, because only a leader with a quorum can take a
+     * sufficiently recent snapshot.
      */
     private void acceptIfDurable() {
         if (step == Step.CHOSEN && core.syncMark.isDurable() && core.epochs.durableAccepted() >= epoch) {
@@ -416,7 +419,7 @@ abstract class LearnerRole extends ActiveRole {
         }
     }
 
-    /** Leaves the leader if a reason is given. Returns whether this server stays connected. */
+    /** Disconnects from the leader if a reason is given. Returns whether this server stays connected. */
     private boolean accept(@Nullable String reason) {
         if (reason != null) {
             refuse(reason);
@@ -577,7 +580,10 @@ abstract class LearnerRole extends ActiveRole {
         }
     }
 
-    /** Activates a membership. Leaves the leader and returns false if it changes whether this server is an observer. */
+    /**
+     * Activates a membership. If the membership changes this server from an observer to a follower or the reverse,
+     * disconnects from the leader and returns false.
+     */
     private boolean adopt(Membership next) {
         boolean stays = !givesAnotherRole(next);
         core.adopt(next);

@@ -121,8 +121,8 @@ final class Learners {
     }
 
     /**
-     * Records a learner's first message, and drops the earlier links of the same server. It has abandoned them, even if
-     * they still appear open. A learner without a server id is assigned a negative one.
+     * Records a learner's first message, and drops the earlier links of the same server. That server has abandoned
+     * those links, even if they still appear open. A learner without a server id is assigned a negative one.
      *
      * @param supervises whether this side offers heartbeats, member reports and leader transfer
      */
@@ -154,7 +154,7 @@ final class Learners {
 
     /**
      * Drops each learner whose unconfirmed bytes exceed the limit. At a quarter of the limit the learner is pinged, so
-     * that its response confirms them.
+     * that its response confirms the receipt of those bytes.
      */
     void dropSlow(long lastProposed) {
         long most = core.settings.linkBytesMax();

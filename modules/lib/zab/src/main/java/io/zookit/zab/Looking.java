@@ -24,7 +24,7 @@ final class Looking extends ActiveRole {
     /** The latest notification of each server that was received before this server could vote. */
     private final Map<Long, ElectionNotification> early = new TreeMap<>();
 
-    /** Voters that neither support a candidate nor are one in this round. */
+    /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
     private final SortedSet<Long> abstaining = new TreeSet<>();
 
     /** The abstaining voters that lack all or part of the data. */
@@ -235,7 +235,8 @@ final class Looking extends ActiveRole {
 
     /**
      * Joins the later round of a server that has no candidate and may need one from this server. An example is a voter
-     * of the proposed membership that has not received that membership yet. It ignores votes from earlier rounds.
+     * of the proposed membership that has not received that membership yet. Joining is necessary because that server
+     * ignores votes from earlier rounds.
      */
     private void joinRound(ElectionNotification received) {
         if (received.state() == PeerState.LOOKING && received.round() > core.election.round()) {
@@ -245,7 +246,7 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Records that a voter neither supports a candidate nor is one.
+     * Records that a voter neither votes for a candidate nor is a candidate itself.
      *
      * @param hasLostData true if it abstains because it has lost data; false if its storage is stalled, in which case
      *     its history may be the newest
@@ -364,10 +365,10 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Resends the vote after a timeout without a decision. A candidate that is only in the proposed membership wins if
-     * quorums of both memberships know of it. If too many servers vote differently, it cannot win even with the newest
-     * history. The servers that know of it then prefer voters of the active membership for one timeout, and afterwards
-     * consider all candidates again.
+     * Resends the vote after a timeout without a decision. A candidate that is only in the proposed membership can win
+     * only if quorums of both memberships have received the proposed membership. If too many servers vote differently,
+     * that candidate cannot win even with the newest history. The servers that have the proposed membership then prefer
+     * voters of the active membership for one timeout, and afterwards consider all candidates again.
      */
     private void reconsider() {
         Vote vote = core.election.vote();
@@ -457,8 +458,8 @@ final class Looking extends ActiveRole {
 
     /**
      * Handles a notification from a server that is following or leading, in this round or another. An undecided
-     * reconfiguration in the local log does not prevent joining: a leader without it has a quorum of the preceding
-     * membership.
+     * reconfiguration in the local log does not prevent joining: a leader that lacks the reconfiguration has a quorum
+     * of the preceding membership.
      */
     private void settledVote(long serverId, ElectionNotification received) {
         Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
@@ -505,7 +506,7 @@ final class Looking extends ActiveRole {
      */
     private boolean leads(Map<Long, ElectionNotification> votes, ElectionNotification received) {
         if (received.leader() == core.serverId()) {
-            // The others may have elected this server before it lost its data.
+            // Check the zxid too, because the other servers may have elected this server before it lost its data.
             return received.round() == core.election.round() && received.zxid() <= core.log.lastZxid();
         }
         ElectionNotification ofLeader = votes.get(received.leader());

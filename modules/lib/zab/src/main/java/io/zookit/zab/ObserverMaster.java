@@ -62,7 +62,8 @@ final class ObserverMaster implements BroadcastState {
     /**
      * Starts serving.
      *
-     * @param fencing the announcement to pass on; {@code null} unless the leader distinguishes the observers behind a follower
+     * @param fencing the leader's announcement of session fencing, to forward to the observers; {@code null} unless the
+     *     leader supports relay channels, which identify the observers behind a follower
      */
     void begin(long epoch, long committedZxid, QuorumMessage.@Nullable SessionFencing fencing) {
         this.serving = true;
@@ -120,7 +121,10 @@ final class ObserverMaster implements BroadcastState {
         }
     }
 
-    /** An observer that has accepted a later epoch disconnects when it receives this one. */
+    /**
+     * Sends LEADERINFO with the epoch to a waiting observer, once this server is serving. An observer that has already
+     * accepted a later epoch disconnects when it receives the message.
+     */
     private void sendEpoch(Learner observer) {
         if (serving && observer.step() == Learner.Step.DISCOVERY) {
             observer.sendLeaderInfo(new QuorumMessage.LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION));
@@ -169,9 +173,11 @@ final class ObserverMaster implements BroadcastState {
     }
 
     /**
-     * Sends the transactions that the leader has committed. They need not be durable here, so they always precede the responses that depend on them.
+     * Sends the observers the transactions that the leader has committed. It does not wait until they are durable on
+     * this server, which ensures that an observer receives them before any response that depends on them.
      *
-     * @param designatedLeader the next leader if the last transaction is a reconfiguration, otherwise {@link Membership#NO_SERVER}
+     * @param designatedLeader the next leader if the last transaction is a reconfiguration, otherwise
+     *     {@link Membership#NO_SERVER}
      */
     void committed(long zxid, long designatedLeader) {
         if (!serving || zxid <= committedZxid) {

@@ -50,7 +50,7 @@ final class SyncMark {
     /**
      * Removes a {@link Unsynced#PART} marker, even one that an operator has overruled, because this server has the
      * whole initial history of an epoch or is its leader. The removal must be durable before the server acknowledges
-     * that history, since from then on it counts as a history of that epoch.
+     * that history, because after the acknowledgement the server's log counts as a complete history of that epoch.
      */
     void complete() {
         if (made == Unsynced.PART) {

@@ -19,8 +19,9 @@ final class Synchronization {
     private final BroadcastState broadcast;
 
     /**
-     * The lowest acceptable snapshot zxid, by server id. Taking a large snapshot can outlast the learner's timeout.
-     * When the learner reconnects, that snapshot is still recent enough, since it has acknowledged nothing in between.
+     * The lowest acceptable snapshot zxid, by server id. It is kept across reconnects, because taking a large snapshot
+     * can outlast the learner's timeout. When the learner reconnects, that snapshot is still recent enough, since the
+     * learner has acknowledged nothing in between.
      */
     private final Map<Long, Long> wanted = new HashMap<>();
 
@@ -42,7 +43,8 @@ final class Synchronization {
                 learner.currentEpoch(),
                 core.log.history().upTo(committed),
                 core.log.recent().afterZxid(),
-                // Until a quorum has the history, no newer snapshot can be taken, and the quorum may need this learner.
+                // Until a quorum has the history, send the log regardless of its length: no newer snapshot can be taken
+                // yet, and the quorum may need this learner.
                 broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (learner.isObserver() && isAtLimit(snapshot)) {
@@ -52,7 +54,8 @@ final class Synchronization {
         learner.startSync(snapshot);
         if (snapshot) {
             learner.step(Learner.Step.STREAMING);
-            // Preserve what the learner has received so far, even though it has acknowledged none of it to this leader.
+            // The snapshot must include the committed transactions that the learner already has, even though the
+            // learner has acknowledged none of them to this leader.
             long shared = Math.min(learner.lastZxid(), committed);
             long atLeast = Math.max(shared, wanted.merge(learner.serverId(), plan.fromZxid(), Math::min));
             core.effects.sendSnapshot(learner.link(), atLeast);
@@ -119,7 +122,8 @@ final class Synchronization {
         if (zxid >= recent.afterZxid()) {
             sendFromMemory(learner, recent, zxid);
         } else if (zxid >= core.log.history().afterZxid()) {
-            // Other servers may have formed a quorum before the local log was durable; the rest is in memory.
+            // Stream only the locally durable part of the log. Other servers may have formed a quorum for later
+            // transactions before those became durable here; they are sent from memory afterwards.
             long through = Math.min(broadcast.committedZxid(), core.log.durableZxid());
             learner.stream(through);
             core.effects.sendLog(learner.link(), zxid, through);
@@ -145,8 +149,8 @@ final class Synchronization {
                 learner.send(new QuorumMessage.Commit(next));
             }
         }
-        // During broadcast, a pending reconfiguration is an ordinary proposal. One in the initial history takes effect
-        // together with that history.
+        // Choose the membership for NEWLEADER. During broadcast, a pending reconfiguration is sent as an ordinary
+        // proposal instead. A reconfiguration in the initial history takes effect together with that history.
         Membership named = broadcast.hasBegun() ? core.membership() : core.newestMembership();
         byte[] config = named.text().getBytes(StandardCharsets.UTF_8);
         learner.send(new QuorumMessage.NewLeader(broadcast.epoch(), config));

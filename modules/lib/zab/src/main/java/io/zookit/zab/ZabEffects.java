@@ -169,7 +169,7 @@ public interface ZabEffects {
     /**
      * Reports that the leader supports session fencing. Applies to the role that {@link #roleChanged} reports next.
      *
-     * @param previousEpoch no epoch after this one and before the new one has committed a transaction
+     * @param previousEpoch an earlier epoch; no transaction was committed in any epoch between it and the new epoch
      */
     default void sessionFencingEnabled(long previousEpoch) {}
 

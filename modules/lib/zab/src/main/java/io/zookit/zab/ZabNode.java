@@ -91,8 +91,8 @@ public final class ZabNode {
         core.election.linkUp(serverId);
         if (isRunning()) {
             if (state() != PeerState.LOOKING) {
-                // The peer may wait for the first bytes before it accepts the link, since they show whether it must
-                // authenticate this server.
+                // Send a vote immediately. The peer may not accept the link until the first bytes arrive, because those
+                // bytes show whether the peer must authenticate this server.
                 core.election.tell(serverId);
             }
             core.role().electionLinksChanged(serverId, true);
@@ -132,7 +132,8 @@ public final class ZabNode {
         }
         core.election.heard(serverId, vote);
         core.role().voteReceived(serverId, vote);
-        // A non-voter does not respond: its vote is irrelevant, and the voter would respond in turn, endlessly.
+        // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
+        // the voter, in an endless loop.
         boolean asks = vote.state() == PeerState.LOOKING && core.isVoter(core.serverId());
         if (Election.isProbe(vote) || (asks && (!looking || vote.round() < core.election.round()))) {
             core.election.tell(serverId);
@@ -167,7 +168,8 @@ public final class ZabNode {
     /** Adopts a newer membership from a vote, since a reconfiguration may have been missed. Ignores malformed text. */
     private void adoptNewerMembership(byte @Nullable [] config) {
         Membership theirs = core.settings.reconfigEnabled() ? membershipIn(config) : null;
-        // Votes carry only active memberships, so adopt it even if it is still recorded here as undecided.
+        // Votes carry only committed memberships, so adopt the sender's membership even if this server still records it
+        // as undecided.
         if (theirs != null && theirs.version() > core.membership().version()) {
             core.adopt(theirs);
             core.become(new Looking(core));
@@ -535,7 +537,7 @@ public final class ZabNode {
         return core.role().learnerCounts();
     }
 
-    /** Returns the server ids of the synchronized observers, that are connected to this server, by link id. */
+    /** Returns the server ids of the synchronized observers that are connected to this server, by link id. */
     public Map<Long, Long> syncedObservers() {
         return core.role().syncedObservers();
     }
