@@ -73,8 +73,9 @@ record ClientListener(
     }
 
     /**
-     * Reports a conflict. Without a server id, the server line may describe another server, so the keys take precedence
-     * and the conflict is only a warning.
+     * Returns the problem to report when a client address key conflicts with the server line. The conflict is normally
+     * an error. If the server id is unknown, the line may describe another server, so the key takes precedence and the
+     * conflict is only a warning.
      */
     private static Optional<Problem> contradiction(Optional<ConfigEntry> key, Member own, boolean certain) {
         String what = "conflicts with " + own.entry().shown() + " about the client address. ";

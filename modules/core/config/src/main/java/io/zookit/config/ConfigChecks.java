@@ -82,8 +82,8 @@ final class ConfigChecks {
     }
 
     /**
-     * Returns the error message for text that is not a valid path. In the C locale, which services often run in, the
-     * JVM does not support non-ASCII file names.
+     * Returns the error message for text that is not a valid path. For non-ASCII text, the message gives the locale as
+     * the cause: services often run in the C locale, in which the JVM does not support non-ASCII file names.
      */
     static String noPath(String text) {
         return text.chars().anyMatch(letter -> letter >= 0x80)
@@ -170,8 +170,8 @@ final class ConfigChecks {
     }
 
     /**
-     * Notes the keys that take effect in the file here, but only as system properties in Apache ZooKeeper. The
-     * difference matters when migrating or running a mixed ensemble.
+     * Adds a note for each key that is set in the file but that Apache ZooKeeper accepts only as a system property.
+     * Such a key takes effect only in Zookit, which matters when migrating or running a mixed ensemble.
      */
     private void noteWhatCountsOnlyHere() {
         for (ConfigEntry entry : config.entries()) {

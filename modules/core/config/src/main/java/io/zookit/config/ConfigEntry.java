@@ -65,7 +65,8 @@ public record ConfigEntry(String key, String value, Origin origin) {
         String name = key.toLowerCase(Locale.ROOT);
         return (name.contains("password") && !name.endsWith("passwordpath"))
                 || (name.contains("secret") && !name.endsWith("file") && !name.equals("session.secretuse"))
-                // A digest can reveal a short password, and the value may be the password itself by mistake.
+                // Mask digests too: a short password can be recovered from its digest, and an operator may have entered
+                // the password itself by mistake.
                 || name.endsWith("superdigest")
                 || name.endsWith("console.users")
                 || name.endsWith("token");

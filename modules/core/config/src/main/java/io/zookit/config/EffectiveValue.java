@@ -93,7 +93,10 @@ record EffectiveValue(String text, Optional<Problem> problem) {
                 : plain(number);
     }
 
-    /** Parses an interval with a unit, such as {@code 30m}. Rounding up keeps a short interval distinct from 0. */
+    /**
+     * Parses an interval with a unit, such as {@code 30m}, and returns it in hours. The result is rounded up so that an
+     * interval shorter than an hour does not become 0.
+     */
     private static OptionalLong hoursRoundedUp(String text) {
         Matcher interval = Pattern.compile("(-?[0-9]{1,10})(ms|s|m|h|d)").matcher(text.toLowerCase(Locale.ROOT));
         if (!interval.matches()) {

@@ -28,7 +28,10 @@ public final class PluginDefaults {
 
     private static final String NO_AUTH = "so no client can authenticate with it";
 
-    /** The implied plugins in selection order, as in Apache ZooKeeper. The console uses the admin server's port. */
+    /**
+     * The rules by which configuration keys imply plugins, listed in the order in which the plugins are selected. The
+     * rules follow Apache ZooKeeper's behavior. The console is served on the admin server's port.
+     */
     private static final List<Rule> RULES = List.of(
             new Rule("auth", "x509", "secureClientPort", When.SET, NO_AUTH),
             new Rule("auth", "x509", "client.portUnification", When.SET, NO_AUTH),
@@ -57,12 +60,12 @@ public final class PluginDefaults {
                     "so ClickHouse Keeper's operations are not served"));
 
     private enum When {
-        /** The key has a value other than zero or false. */
+        /** The rule applies if the key has a value other than zero or false. */
         SET,
-        /** The key is true, explicitly or by default. */
+        /** The rule applies if the key is true, explicitly or by default. */
         TRUE,
         PROMETHEUS_CLASS,
-        /** The plugin evaluates the key itself. */
+        /** The rule always applies, because the plugin evaluates the key itself. */
         ALWAYS,
         ADMIN_SELECTED
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** Warns if the properties file format silently changes a value, through backslash escapes or character encoding. */
 final class RawValue {
-    /** The characters that a preceding backslash escapes to themselves. */
+    /** The characters that may be escaped with a backslash to stand for themselves. */
     private static final String PLAIN_ESCAPES = "\\:=#! \t";
 
     private RawValue() {}
@@ -35,8 +35,8 @@ final class RawValue {
     }
 
     /**
-     * Returns whether a backslash was probably meant literally. In a path, a tab or line break escape is never
-     * intended.
+     * Returns whether parsing consumes a backslash that was probably meant literally. If the value is a path, an escape
+     * for a tab or a line break also counts, because a path is not expected to contain those characters.
      */
     private static boolean losesBackslash(String raw, boolean path) {
         for (int i = 0; i + 1 < raw.length(); i++) {

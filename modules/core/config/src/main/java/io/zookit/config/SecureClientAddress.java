@@ -24,7 +24,7 @@ final class SecureClientAddress {
         if (entries.values().stream().noneMatch(SecureClientAddress::hasThirdField)) {
             return;
         }
-        // Malformed lines are reported when the configuration parses them itself.
+        // Discard the problems of malformed lines: Config parses the same lines later and reports them then.
         Ensemble ensemble = EnsembleReader.read(entries.values(), true, new ArrayList<>());
         ConfigEntry myid = entries.get(MyidFile.KEY);
         OptionalLong id = myid == null ? OptionalLong.empty() : ValueText.number(myid.value());

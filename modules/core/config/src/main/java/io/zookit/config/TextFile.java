@@ -66,7 +66,7 @@ final class TextFile {
                 return escaped(text);
             }
         } catch (CharacterCodingException malformed) {
-            // Report this with the same message as text that contains NUL characters.
+            // Fall through to the exception below, which also covers text that contains NUL characters.
         }
         throw new IOException("it contains binary data. Save the file as plain text, in UTF-8 or ASCII");
     }

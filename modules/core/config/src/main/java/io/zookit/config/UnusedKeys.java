@@ -8,7 +8,10 @@ import java.util.Set;
 
 /** Reports the keys that have no effect, so that none is ignored silently. */
 final class UnusedKeys {
-    /** Ignored keys whose users would otherwise lose availability or data unexpectedly. */
+    /**
+     * The ignored keys that produce a warning instead of a note when set to a non-default value, because an operator
+     * who relies on them could unexpectedly lose availability or data.
+     */
     private static final Set<String> CONSEQUENTIAL = Set.of("oraclePath", "emulate353TTLNodes");
 
     private UnusedKeys() {}

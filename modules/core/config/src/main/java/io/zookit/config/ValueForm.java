@@ -33,7 +33,8 @@ public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords 
         DEFAULT
     }
 
-    // Compare these with ==, like keys: the first call of a record's equals adds 30 ms to startup.
+    // Compare these constants with ==, as is done for keys, because the first call of a record's equals method adds 30
+    // ms to startup.
     static final ValueForm SWITCH = words(SwitchWords.ON_BY_TRUE);
     static final ValueForm STRICT_SWITCH = words(SwitchWords.TRUE_OR_FALSE);
     static final ValueForm OWN_SWITCH = words(SwitchWords.OWN);
@@ -41,7 +42,7 @@ public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords 
     static final ValueForm COUNT = number(-1, Integer.MAX_VALUE, "");
     static final ValueForm ANY_COUNT = number(Integer.MIN_VALUE, Integer.MAX_VALUE, "");
     static final ValueForm MILLIS = number(-1, Integer.MAX_VALUE, "ms");
-    /** A timeout. A value of 0 or less would expire immediately, so it selects the default. */
+    /** A timeout in milliseconds. A timeout of 0 or less would expire immediately, so the default is used instead. */
     static final ValueForm DURATION = number(1, Integer.MAX_VALUE, "ms").orDefault();
 
     /** An interval in hours, or with one of the suffixes ms, s, m, h and d. */

@@ -35,7 +35,8 @@ public final class ConnectionStatistics {
     /**
      * Records a response.
      *
-     * @param operation the request type; {@code null} for a rejected write, which has no short name
+     * @param operation the request type; {@code null} for a rejected write, for which {@code cons} prints no operation
+     *     name
      * @param xid the request's xid; negative values mark internal requests and leave the last xid unchanged
      * @param nowNanos the current time on the monotonic clock
      */

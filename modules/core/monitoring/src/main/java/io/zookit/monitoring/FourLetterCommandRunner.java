@@ -38,9 +38,15 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     private static final long UNREAD_BYTES_MAX = 256 << 10;
 
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
-    /** A response up to this size fits into the socket buffers, so its delivery need not be monitored. */
+    /**
+     * The maximum number of unread bytes at which a connection is closed right after a short response. That much fits
+     * into the socket buffers, so its delivery need not be monitored.
+     */
     private static final long SHORT_BYTES_MAX = 16 << 10;
-    /** The time for which a client may read nothing. The operating system reports progress in steps of a megabyte. */
+    /**
+     * How long a client may read nothing before its connection is closed. The timeout is generous because the operating
+     * system reports read progress only in steps of a megabyte.
+     */
     private static final long STUCK_MILLIS = 60_000;
 
     private static final long PAUSE_MILLIS = 20;
@@ -60,7 +66,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     /**
      * Creates the command runner.
      *
-     * @param ensemble passes the ensemble status to a callback, or {@code null} on a standalone server
+     * @param ensemble invokes a callback with the ensemble status, which is {@code null} on a standalone server
      * @param announce schedules another cycle of the state thread
      */
     public FourLetterCommandRunner(
@@ -203,8 +209,8 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     /** Continues a response and returns whether it has ended. */
     private boolean continueResponses(Response answer) {
         if (answer.isStuck(clock.monotonicMillis())) {
-            // With unread bytes pending, the transport aborts the connection, so the client does not mistake the
-            // response for complete.
+            // Closing with unread bytes pending makes the transport abort the connection, so the client does not
+            // mistake the partial response for a complete one.
             answer.connection.transport().close();
             return true;
         }

@@ -55,8 +55,8 @@ public final class Inspection {
      * Creates the inspection service of a server.
      *
      * @param traces the trace mask that the trace mask commands read and set
-     * @param owner runs a task on the state thread between two requests and passes it the ensemble status, or
-     *     {@code null} on a standalone server
+     * @param owner runs a task on the state thread between two requests; the task receives the ensemble status, which
+     *     is {@code null} on a standalone server
      * @param observers passes the connected observers to a callback and, if the flag is set, resets their statistics
      * @param clients supplies the address of the client port
      * @param secureClients supplies the address of the TLS-only client port, if there is one
@@ -183,7 +183,8 @@ public final class Inspection {
     /**
      * Runs a query on the state thread, between two requests, and waits for the result.
      *
-     * @throws ServerBusyException if the state thread does not respond in time, or if the query throws it
+     * @throws ServerBusyException if the state thread does not respond in time, or if the query itself throws this
+     *     exception
      */
     public <T> T callOnStateThread(Supplier<T> question) {
         return askWithEnsemble(stands -> question.get());

@@ -7,7 +7,7 @@ import io.zookit.spi.ServerClock;
  * Only the log thread updates it; any thread may read it.
  */
 public final class LogStallTimer {
-    /** Shorter delays indicate a slow disk and are not reported as a stall. */
+    /** The minimum delay that is reported as a stall. Shorter delays only indicate a slow disk. */
     static final long NOTICED_MILLIS = 1000;
 
     private static final long IDLE = Long.MAX_VALUE;

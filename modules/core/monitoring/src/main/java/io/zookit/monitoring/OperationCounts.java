@@ -31,7 +31,7 @@ final class OperationCounts {
         measurements.put("op_count_total", Arrays.stream(counts).sum());
     }
 
-    /** Returns the operation under whose name ZooKeeper counts a variant. */
+    /** Maps a variant of an operation, such as create2, to the base operation under which ZooKeeper counts it. */
     private static OpCode family(OpCode operation) {
         return switch (operation) {
             case CREATE2, CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE;

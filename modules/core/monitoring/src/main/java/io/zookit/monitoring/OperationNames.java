@@ -35,7 +35,7 @@ final class OperationNames {
             case SET_WATCHES2 -> "STW2";
             case ADD_WATCH -> "ADDW";
             case WHO_AM_I -> "HOMI";
-            // This opcode is also used to request missed changes.
+            // The getChanges request, which fetches the changes that a client missed, reuses this opcode.
             case NOTIFICATION -> "GETX";
             case ERROR, AUTH, SASL -> NONE;
         };

@@ -28,7 +28,10 @@ public final class QuotaMetrics {
         measurements.putByKey("quota_bytes_usage_per_namespace", values(quotas, NamespaceQuota::bytes));
     }
 
-    /** Returns the key of a namespace in a map of series, which keeps the map bounded. */
+    /**
+     * Returns the key under which a namespace is reported. Once the map has {@link #NAMESPACES_MAX} series, new
+     * namespaces share one overflow key.
+     */
     static String key(Map<String, ?> series, String namespace) {
         String key = ShortKey.of(namespace);
         return series.size() < NAMESPACES_MAX || series.containsKey(key) ? key : OTHERS;

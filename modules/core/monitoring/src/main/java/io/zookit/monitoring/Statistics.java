@@ -320,8 +320,8 @@ public final class Statistics {
     }
 
     /**
-     * Returns the number of bytes received from all connections since startup. The result never decreases, although a
-     * closing connection may briefly be neither open nor reported to {@link #countClosed}.
+     * Returns the number of bytes received from all connections since startup. The result never decreases, even while a
+     * closing connection is no longer counted as open and has not yet been reported to {@link #countClosed}.
      *
      * @param ofOpenConnections the bytes received from the connections that are still open
      */

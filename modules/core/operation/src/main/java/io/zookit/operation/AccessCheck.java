@@ -15,12 +15,18 @@ import org.jspecify.annotations.Nullable;
  * not reach the limit. Once the limit is reached, further comparisons are treated as mismatches. Not thread-safe.
  */
 public final class AccessCheck {
-    /** The cost of a call to a scheme, in addition to one unit for each {@link #CHARACTERS_PER_UNIT} characters. Skipping an identity costs 1. */
+    /**
+     * The fixed cost, in work units, of one comparison by an authentication scheme. Each {@link #CHARACTERS_PER_UNIT}
+     * characters compared add one unit. Skipping an identity without a comparison costs one unit.
+     */
     private static final int MATCH_UNITS = 8;
 
     private static final int CHARACTERS_PER_UNIT = 64;
 
-    /** The cost of one entry in the expansion of {@code auth}. The largest ACL that fits into a transaction stays well below the limit. */
+    /**
+     * The cost, in work units, of each ACL entry produced by expanding an {@code auth} entry. Producing the largest ACL
+     * that fits into a transaction stays well below the work limit.
+     */
     private static final int EXPANSION_UNITS = 32;
 
     private static final int ENTRY_ALLOWANCE_UNITS = 128;
@@ -33,7 +39,10 @@ public final class AccessCheck {
     private boolean reported;
     private @Nullable Boolean isSuper;
 
-    /** The results of expensive checks. For each permission value, an ACL has one bit for "checked" and one for "granted". */
+    /**
+     * The cached results of expensive checks, by ACL. Each value is a bit set with two bits per permission value:
+     * "checked" and "granted".
+     */
     private @Nullable IdentityHashMap<List<Acl>, Long> results;
 
     /**
@@ -120,7 +129,7 @@ public final class AccessCheck {
             unitsSpent += units;
             return true;
         }
-        // The next use of this ACL must find the result in the cache.
+        // Count the refused check as expensive, so that its result is cached and the ACL is not scanned again.
         unitsSpent += ENTRY_ALLOWANCE_UNITS;
         if (!reported) {
             reported = true;

@@ -82,7 +82,8 @@ public final class AccessControl {
         if (wished == Acl.OPEN_UNSAFE || wished.equals(Acl.OPEN_UNSAFE)) {
             return Acl.OPEN_UNSAFE;
         }
-        // As the client protocol specifies, duplicates are removed from the request, not from its expansion.
+        // As the client protocol specifies, duplicates are removed only among the requested entries. Duplicates that
+        // result from expanding an auth entry are kept.
         List<Acl> completed = new ArrayList<>();
         Set<Acl> seen = new TreeSet<>(AclOrder::compare);
         for (Acl entry : wished) {

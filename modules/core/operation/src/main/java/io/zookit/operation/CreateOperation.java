@@ -73,8 +73,8 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     }
 
     /**
-     * Returns the effective opcode of a create within a multi. There, the client protocol derives it from the create
-     * mode. A TTL mode requires createTTL, and with the other opcodes an unknown mode makes the multi malformed.
+     * Returns the effective opcode of a create within a multi, which the client protocol derives from the create mode.
+     * If the request's opcode is not createTTL, a TTL mode or an unknown mode makes the multi malformed.
      *
      * @return one of the four create opcodes
      * @throws WireFormatException if the flags are invalid for this opcode
@@ -103,8 +103,8 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
             return Rejection.of(modeError);
         }
         if (mode.isEphemeral() && !context.ephemerals()) {
-            // The session is local: its server should have upgraded it first. No server could tell when to delete the
-            // znode.
+            // The session is still local, although its server should have upgraded it to a global one first. Other
+            // servers do not track a local session, so they could not tell when to delete the znode.
             return Rejection.of(ErrorCode.SESSION_EXPIRED);
         }
         String path = request.path();

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataLimit {
     /**
-     * The error for a refused write, as for a full disk. QUOTA_EXCEEDED would be more precise, but older Java clients and kazoo 2.8 fail on a code that
-     * they do not know.
+     * The error code for a write that exceeds the limit; the same code is used when the disk is full. QUOTA_EXCEEDED
+     * would be more precise, but older Java clients and kazoo 2.8 do not know that code and fail when they receive it.
      */
     public static final ErrorCode ERROR = ErrorCode.OPERATION_TIMEOUT;
 
@@ -93,7 +93,8 @@ public final class DataLimit {
     }
 
     /**
-     * Checks a validated transaction. If it is admitted, it stays in the pending tree as with {@link PendingTree#tried}.
+     * Checks a validated transaction against the limit. An admitted transaction remains tentatively added to the
+     * pending tree; see {@link PendingTree#tried}.
      *
      * @param sessions the number of global sessions
      * @return the transaction, or its rejection
@@ -132,7 +133,10 @@ public final class DataLimit {
                 || pending.triedTransientHeapBytes(budget.layout) <= budget.reserveBytes();
     }
 
-    /** A multi fails in its first part that can add data, because some clients cannot decode a multi response without results. */
+    /**
+     * Returns the rejection of a transaction. For a multi, the error is attributed to the first operation that can add
+     * data instead of to the whole request, because some clients cannot decode a multi response without results.
+     */
     private static Txn rejection(Txn txn) {
         if (!(txn instanceof Txn.Multi multi)) {
             return Rejection.of(ERROR);

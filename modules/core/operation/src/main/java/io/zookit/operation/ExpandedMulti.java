@@ -69,7 +69,10 @@ final class ExpandedMulti {
         return ErrorCode.OK.code();
     }
 
-    /** Returns a failed multi without the discarded changes, which may be much larger than the request. */
+    /**
+     * Returns a failed multi with one placeholder or error per requested operation. The changes expanded before the
+     * failure are omitted, because they may be much larger than the request.
+     */
     private static Txn failure(int index, int error, int count) {
         List<Txn> parts = new ArrayList<>(Collections.nCopies(index, END));
         parts.add(new Txn.Rejected(error));
@@ -77,7 +80,7 @@ final class ExpandedMulti {
         return new Txn.Multi(List.copyOf(parts));
     }
 
-    /** Returns the request from which each part of a successful transaction originates. */
+    /** Returns, for each operation in a successful transaction, the operation of the request that produced it. */
     static List<RequestBody> origins(List<Part<?>> parts, Outcome outcome) {
         List<RequestBody> origins = new ArrayList<>();
         int index = 0;

@@ -44,7 +44,12 @@ final class ExpansionView implements WriteView {
     /** The names of the znodes with outstanding changes, by parent. Built on demand, and dropped when a znode is created. */
     private @Nullable Map<String, List<String>> changedChildren;
 
-    /** @param standardBytes the size of the transaction's parts that are not expansions */
+    /**
+     * Creates the view for one request.
+     *
+     * @param standardBytes the encoded size of the request's standard operations, which count toward the transaction
+     *     size
+     */
     ExpansionView(PrepareContext context, int standardBytes) {
         this.context = context;
         this.bytes = standardBytes;
@@ -96,7 +101,7 @@ final class ExpansionView implements WriteView {
             work.spend(changed.size(), (long) changed.size() * path.length());
             addExisting(path, changed, names);
         }
-        // The order of the changes must not depend on hash seeds.
+        // Sort the names so that the order of the resulting changes does not depend on hash seeds.
         return names.stream().sorted().toList();
     }
 

@@ -37,7 +37,10 @@ final class ExtensionCalls {
         }
     }
 
-    /** Runs an operation and returns its result, or SYSTEM_ERROR if it fails. {@link ExtensionWork.Exceeded} is passed on. */
+    /**
+     * Runs an operation and returns its result, or SYSTEM_ERROR if it throws an exception.
+     * {@link ExtensionWork.Exceeded} is rethrown.
+     */
     ErrorCode execute(Supplier<ErrorCode> operation) {
         try {
             return Objects.requireNonNull(operation.get(), "the result");

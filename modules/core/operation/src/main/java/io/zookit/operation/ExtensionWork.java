@@ -16,7 +16,7 @@ final class ExtensionWork {
     private long unitsLeft = UNITS_MAX;
     private boolean listed;
 
-    /** Ends a request that has exceeded the limit. */
+    /** Thrown to abort a request that has exceeded the work limit. */
     static final class Exceeded extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

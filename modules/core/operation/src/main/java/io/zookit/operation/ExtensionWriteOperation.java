@@ -46,7 +46,10 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
             int encodedBytes)
             implements RequestBody {
 
-        /** A request may consist of ACL entries, which take about ten times their encoded size. */
+        /**
+         * The worst-case ratio of heap usage to encoded size. A request may consist almost entirely of ACL entries,
+         * which take about ten times their encoded size when decoded.
+         */
         private static final int OBJECT_FACTOR = 10;
 
         @Override

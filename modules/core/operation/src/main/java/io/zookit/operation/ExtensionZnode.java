@@ -18,7 +18,8 @@ record ExtensionZnode(
 
     @Override
     public boolean allows(int permission) {
-        // The check of a large ACL is cached, but may first visit each entry.
+        // Charge for every entry of the ACL: the result for a large ACL is cached, but the check may still visit each
+        // entry.
         work.spend(0, node.acl().size());
         return check.allows(node.acl(), permission, identities);
     }

@@ -93,7 +93,10 @@ public final class Extensions {
         return writes.get(opcode);
     }
 
-    /** Responds to a getData of a path at which no znode exists. Returns OK if an announcement was written, and NO_NODE otherwise. */
+    /**
+     * Handles a getData request for a path at which no znode exists. If the path is one that clients read to discover
+     * an extension, writes the extension's announcement as the response and returns OK. Otherwise returns NO_NODE.
+     */
     ErrorCode announce(String path, Caller caller, JuteWriter reply) {
         Announcement announcement = announcements.get(path);
         if (announcement == null || !announced.getAsBoolean()) {

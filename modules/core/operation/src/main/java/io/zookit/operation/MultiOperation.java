@@ -164,7 +164,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         return request.parts().stream().anyMatch(Part::makesEphemeral);
     }
 
-    /** Returns a response in which the first part that creates an ephemeral znode fails with the given error. */
+    /** Returns a refusal whose response reports the given error for the multi's first ephemeral create. */
     @Override
     public Refusal refusal(Multi request, ErrorCode reason) {
         return Refusal.inBody(code(), reply -> {

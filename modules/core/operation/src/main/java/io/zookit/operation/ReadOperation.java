@@ -18,7 +18,7 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
      */
     ErrorCode answer(R request, ReadContext context, JuteWriter reply);
 
-    /** Returns whether the operation needs a server that orders writes: a standalone server or a leader. */
+    /** Returns whether the operation can be served only by a standalone server or by an ensemble that has a leader. */
     default boolean needsLeader() {
         return false;
     }
@@ -46,8 +46,9 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
     }
 
     /**
-     * Returns the response size that is checked against the limits. An operation that can be refused for its size
-     * excludes the znodes that the caller may not read, so that a refusal does not reveal how large they are.
+     * Returns the response size that is checked against the limits. If an operation can be refused because of its
+     * response size, the result must exclude the znodes that the caller may not read. Otherwise a refusal would reveal
+     * the size of those znodes.
      */
     default long readableBytes(R request, ReadContext context) {
         return answerBytes(request, context);

@@ -119,7 +119,7 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
     /** Returns the decoded body, or {@code null} if the body was malformed. */
     public abstract @Nullable RequestBody body();
 
-    /** Returns whether the request needs a server that orders writes: a standalone server or a leader. */
+    /** Returns whether the request can be served only by a standalone server or by an ensemble that has a leader. */
     public abstract boolean needsLeader();
 
     /** Returns the request ID that the client assigned. */

@@ -37,7 +37,9 @@ public interface RequestBody {
         return false;
     }
 
-    /** Returns the request from which each part of a successful multi transaction originates. */
+    /**
+     * Returns, for each operation in a successful multi transaction, the operation of this request that produced it.
+     */
     default List<RequestBody> origins(Outcome outcome) {
         return requests();
     }

@@ -50,8 +50,8 @@ public record RequestLimits(
 
     /**
      * Checks whether a client may restore a watch from an earlier connection. All watches that were within the limit on
-     * that connection must be accepted, in any order. The last one may have been persistent, which counts twice, so the
-     * limit may be exceeded by one.
+     * that connection must be accepted again, in any order. The last watch admitted there may have been a persistent
+     * one, which counts as two watches, so this check allows the limit to be exceeded by one.
      */
     ErrorCode mayWatchAgain(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
         long has = watches.watchCount(caller);

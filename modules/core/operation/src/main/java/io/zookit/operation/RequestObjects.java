@@ -8,7 +8,10 @@ import java.util.List;
  * multi. These objects can take up to twenty times their encoded size.
  */
 final class RequestObjects {
-    /** A part of a multi: the decoded request, its transaction, its predictions and its outcome. */
+    /**
+     * The heap usage of one operation in a multi: the decoded request, its transaction, its predicted changes and its
+     * outcome.
+     */
     static final long WRITE_PART_BYTES = 480;
 
     static final long READ_PART_BYTES = 104;
@@ -18,7 +21,9 @@ final class RequestObjects {
 
     private RequestObjects() {}
 
-    /** Returns the heap of an ACL, without its first entry, which every create has. */
+    /**
+     * Returns the heap usage of an ACL's entries. The first entry is not counted, because every create request has one.
+     */
     static long aclBytes(List<Acl> acl) {
         return Math.max(0, acl.size() - 1) * ACL_ENTRY_BYTES;
     }

@@ -134,8 +134,9 @@ final class RestoreExtension {
     }
 
     /**
-     * Returns whether the client may raise the epoch, which forces an election. The root is open to everyone by
-     * default, so its ACL suffices only while the tree has no application data.
+     * Returns whether the client may raise the epoch, which forces an election. This requires WRITE permission on the
+     * config znode, or ADMIN permission on the root. Because the root is open to everyone by default, permission on the
+     * root suffices only while the tree has no application data.
      */
     private static boolean mayRaiseEpoch(PrepareContext context) {
         PendingZnode config = context.pending().find(ZnodePath.CONFIG);
@@ -151,7 +152,7 @@ final class RestoreExtension {
         return new MultiOperation.Part<>(new ReplacedWrite<>(standard, preparation), request);
     }
 
-    /** A standard operation that prepares a different transaction. */
+    /** Wraps a standard write operation and replaces only the step that prepares its transaction. */
     private record ReplacedWrite<R extends RequestBody>(
             WriteOperation<R> standard, BiFunction<R, PrepareContext, Txn> preparation) implements WriteOperation<R> {
         @Override

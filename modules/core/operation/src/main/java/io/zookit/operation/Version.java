@@ -11,7 +11,10 @@ final class Version {
         return expected == ANY || expected == actual;
     }
 
-    /** Returns the version after a change. A counter that wraps around skips -1, which no client could compare with. */
+    /**
+     * Returns the version after a change. When the counter wraps around, it skips -1, because in a conditional write -1
+     * means "any version".
+     */
     static int next(int version) {
         return version + 1 == ANY ? 0 : version + 1;
     }

@@ -13,9 +13,9 @@ import io.zookit.wire.JuteWriter;
 public non-sealed interface WriteOperation<R extends RequestBody> extends Operation<R> {
     /**
      * Validates a request against the state after all transactions proposed so far, and returns its transaction. Runs
-     * on the state thread and does not change the tree. The exception is a multi, which adds its parts one by one to
-     * {@link PrepareContext#pending}. They stay there if the multi's transaction is added next, and are rolled back by
-     * any other access.
+     * on the state thread and does not change the tree. The exception is a multi, which tentatively adds its operations
+     * one by one to {@link PrepareContext#pending}. Those changes are kept if the next call on the pending tree adds
+     * the multi's transaction; any other access rolls them back.
      *
      * @return the transaction; a {@link Txn.Rejected} if the request fails
      */
@@ -60,7 +60,10 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
         writeReply(txn, outcome, reply);
     }
 
-    /** Returns the transaction to propose, given the prepared one after the server's limits have been applied to it. */
+    /**
+     * Converts the prepared transaction into the one to propose. Called after the server's limits have been checked,
+     * which may have turned the transaction into a rejection.
+     */
     default Txn finish(Txn txn) {
         return txn;
     }

@@ -13,7 +13,10 @@ final class ChangedZnode implements PendingZnode {
     /** The zxid of the transaction that produces this state. */
     final long zxid;
 
-    /** The corresponding znode of the committed tree; {@code null} if its creation was not yet applied. */
+    /**
+     * The corresponding znode of the committed tree; {@code null} if the znode's creation had not been applied when
+     * this prediction was made.
+     */
     final @Nullable Znode committed;
 
     boolean exists = true;

@@ -14,10 +14,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe. A tree may be used with only one cache, because the pages record their place in it.
  */
 public final class ChildListCache {
-    /** A shorter list is encoded faster than a cache entry is maintained. */
+    /**
+     * The minimum number of children for a list to be cached. Encoding a shorter list is faster than maintaining a
+     * cache entry.
+     */
     private static final int CHILDREN_MIN = 16;
 
-    /** The heap of an entry apart from its arrays, including a child table that only the cache still references. */
+    /**
+     * The heap usage of an entry without its arrays. It includes the child table, in case only the cache still
+     * references that table.
+     */
     private static final int ENTRY_BYTES = 256;
 
     private final int listsMax;
@@ -42,7 +48,10 @@ public final class ChildListCache {
         this.bytesMax = bytesMax;
     }
 
-    /** An encoded list, and the offset of each page in it, followed by the length of the list. */
+    /**
+     * A cached list. {@code names} holds the encoded names. {@code offsets} holds the offset of each page in that
+     * array, and the array's length as its last element.
+     */
     private static final class Entry {
         final byte[] names;
         final int[] offsets;

@@ -17,7 +17,10 @@ final class ChildTable {
     /** The end position of a walk over the pages: one more than the largest hash. */
     static final long END = 1L << NameHash.BITS;
 
-    /** At this depth a page holds names with colliding hashes, so it is enlarged instead of split. */
+    /**
+     * The maximum depth of a page. A page that fills up at this depth must hold names with colliding hashes, so it is
+     * enlarged instead of split.
+     */
     private static final int DEPTH_MAX = 22;
 
     /**
@@ -92,11 +95,12 @@ final class ChildTable {
     }
 
     /**
-     * Adds children without reading them, which would miss the CPU caches.
+     * Adds children in bulk. The hashes and the name lengths are passed in so that the znodes need not be read, which
+     * would cause a CPU cache miss for each of them.
      *
      * @param hashes the hashes of their names
      * @param totalNameBytes the total length of their names
-     * @param usage receives the new slots
+     * @param usage receives the heap usage of the new slots
      * @return {@code null}, or a child whose name was already taken, in which case the table must be discarded
      */
     @Nullable
@@ -194,8 +198,8 @@ final class ChildTable {
     }
 
     /**
-     * Halves the page array as long as no page needs the last bit. The array is scanned only when there are few
-     * children for its length.
+     * Halves the page array for as long as no page uses the last index bit. To keep removals cheap, this condition is
+     * checked only when the table has few children relative to the array's length.
      */
     private void halvePages() {
         while (depth > 0 && size < pages.length * 8L && isEveryPageDouble()) {

@@ -290,7 +290,7 @@ public final class DataTree {
             return replayCreate(header, create, existing, parent, parentLength);
         }
         Check.state(slash + 1 < path.length(), "a transaction creates a znode without a name: " + path);
-        // During a replay, the parent may already have the cversion and pzxid of a later create.
+        // Never decrease the parent's cversion or pzxid: during a replay, they may already reflect a later create.
         moveChildFactsForward(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
         Znode node = znodes.add(parent, path, create.data(), create.acl(), statAtBirth(header, create), predicted);
         Outcome outcome = Outcome.done(create, path, node.stat());

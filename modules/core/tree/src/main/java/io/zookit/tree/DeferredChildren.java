@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class DeferredChildren {
     private static final int FIRST_CAPACITY = 16;
 
-    /** Children are sorted into groups of about 2 to this power, which is less than a page holds. */
+    /**
+     * The base-2 logarithm of the approximate size of the groups into which children are sorted. A group is smaller
+     * than the capacity of a page.
+     */
     private static final int GROUP_SIZE_BITS = 7;
 
     final String parentPath;
@@ -60,7 +63,8 @@ final class DeferredChildren {
         for (int group = 1; group < starts.length; group++) {
             starts[group] += starts[group - 1];
         }
-        // Scatter only primitives. A scattered reference store into a large array costs a card scan by the collector.
+        // Write only primitives in random order, and copy the references sequentially afterward. Each random reference
+        // store into a large array would make the garbage collector scan another card.
         int[] sources = new int[size];
         int[] sortedHashes = new int[size];
         for (int index = 0; index < size; index++) {

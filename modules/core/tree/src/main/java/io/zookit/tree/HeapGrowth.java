@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * ACL that is no longer referenced is not subtracted, because other proposals may still use it.
  */
 final class HeapGrowth {
-    /** A child page that has just grown has 8 slots for 3 children. */
+    /**
+     * The number of child table slots charged for each znode. It is rounded up from the worst case: a page that has
+     * just grown has 8 slots for 3 children.
+     */
     private static final long SLOTS_PER_CHILD = 3;
 
     private HeapGrowth() {}
@@ -41,7 +44,10 @@ final class HeapGrowth {
         return growth;
     }
 
-    /** Adds the parts that do not change during the life of a znode. */
+    /**
+     * Adds the heap usage of the components whose size is fixed for the life of a znode: the object, its slots in the
+     * parent's table, its name and its index entry.
+     */
     private static void addIdentity(HeapUsage usage, String path, PendingZnode node, int count) {
         usage.add(Part.ZNODE, count);
         usage.add(Part.CHILD_SLOT, SLOTS_PER_CHILD * count);

@@ -19,10 +19,15 @@ final class HeapUsage {
 
     private static final int REGION_SIZES = 6;
 
-    /** Smaller arrays leave less than 2% of a region unused. */
+    /**
+     * The array size from which unused region space is tracked. Smaller arrays leave less than 2% of a region unused.
+     */
     private static final int LARGE_ARRAY_BYTES = 16 << 10;
 
-    /** Sending, receiving or verifying a snapshot holds another copy of each distinct ACL, and two of these can run at a time. */
+    /**
+     * The number of copies counted for each distinct ACL. Besides the tree's own copy, sending, receiving or verifying
+     * a snapshot holds another one, and two such operations can run at a time.
+     */
     private static final int ACL_COPIES = 3;
 
     /** The objects of fixed size, with their bytes for four-byte and for eight-byte references. */
@@ -37,7 +42,10 @@ final class HeapUsage {
         INDEX_ENTRY(64, 96),
         /** The set of one session's ephemeral znodes. */
         SESSION_INDEX(232, 368),
-        /** The predictions for an ephemeral znode and its parent. Closing a session needs these for all its znodes at once. */
+        /**
+         * The predicted changes to an ephemeral znode and its parent when the owning session closes. A session close
+         * holds these predictions for all of the session's znodes at once.
+         */
         SESSION_CLOSE(384, 512),
         ACL(104, 128),
         /** An ACL entry with its id and two strings, without the text of the id. */
@@ -115,7 +123,7 @@ final class HeapUsage {
 
     /** Adds the entry of an ephemeral, container or TTL znode in the {@link OwnerIndex}, which holds its full path. */
     void addIndexEntry(String path, boolean ephemeral, int count) {
-        // Closing a session also copies the path of each znode's parent.
+        // Count a second string for an ephemeral znode, because closing its session also copies the parent's path.
         int strings = ephemeral ? 2 * count : count;
         add(Part.INDEX_ENTRY, count);
         add(Part.SESSION_CLOSE, ephemeral ? count : 0);

@@ -56,8 +56,8 @@ final class NameBytes {
     }
 
     /**
-     * Compares a name and a range of equal length. They can match only if both are ASCII: any other character takes
-     * several bytes, all of which are negative.
+     * Compares a name with a path range whose length in characters equals the name's length in bytes. They can match
+     * only if both are ASCII. Any other character is encoded as several negative bytes, which never equal a character.
      */
     private static boolean equalAscii(byte[] bytes, int offset, String path, int from, int to) {
         for (int i = from; i < to; i++) {

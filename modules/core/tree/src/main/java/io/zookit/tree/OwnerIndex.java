@@ -13,7 +13,10 @@ import java.util.Set;
  * container znodes, and TTL znodes. The index holds full paths, which count toward the tree's heap.
  */
 final class OwnerIndex {
-    /** A set that has never been larger than this is not worth rebuilding. */
+    /**
+     * The size threshold for rebuilding a session's set of paths. A set that has never been larger than this wastes too
+     * little memory to be worth rebuilding.
+     */
     private static final int REBUILT_SIZE_MIN = 12;
 
     private final boolean extendedTypes;

@@ -42,12 +42,12 @@ public final class PendingTree {
     private @Nullable PendingZnode lastFound;
 
     /**
-     * The path of the last parent looked up, kept so that validating a write, adding it and later writes to its
-     * siblings share one substring.
+     * The path of the last parent looked up. It is cached so that validating a write, adding that write and handling
+     * later writes under the same parent all reuse one substring.
      */
     private String parentPath = ZnodePath.ROOT;
 
-    /** The znode at that path; valid only while {@link #isParentKnown} is set. */
+    /** The znode at {@link #parentPath}; valid only while {@link #isParentKnown} is set. */
     private @Nullable PendingZnode parent;
 
     private boolean isParentKnown;
@@ -233,8 +233,9 @@ public final class PendingTree {
     }
 
     /**
-     * Records that the parts of a multi were added one by one, to validate each against the preceding ones. They are
-     * kept if the next operation adds the multi itself; any other operation first rolls them back.
+     * Marks the operations of a multi as tentative. The caller has added them one by one, to validate each against the
+     * preceding ones. Their changes are kept if the next call on this tree adds the multi itself; any other call first
+     * rolls them back.
      *
      * @param mark the mark taken before the first part was added
      */
@@ -243,7 +244,10 @@ public final class PendingTree {
         triedMark = mark;
     }
 
-    /** Adds a transaction tentatively, as described for {@link #tried}, unless that has already happened. */
+    /**
+     * Adds a transaction tentatively, as described for {@link #tried}. Does nothing if it is already the tentative
+     * transaction.
+     */
     public void tryOut(TxnHeader header, Txn txn) {
         if (txn != tried) {
             int before = mark();
@@ -258,7 +262,10 @@ public final class PendingTree {
         return tree.heapBytes(layout) + growth.bytes(layout);
     }
 
-    /** Returns an estimate of the part of {@link #triedHeapBytes} that ephemeral and container znodes take, if no other znode is growing. */
+    /**
+     * Estimates how much of {@link #triedHeapBytes} is used by ephemeral and container znodes. The estimate attributes
+     * all predicted growth to those znodes, so it is accurate only if no other znode is growing.
+     */
     public long triedTransientHeapBytes(HeapLayout layout) {
         return tree.znodes().transientUsage.bytes(layout) + growth.bytes(layout);
     }

@@ -28,7 +28,10 @@ final class ProposedChange {
     @Nullable
     HeapUsage growth;
 
-    /** Whether that growth belongs to a znode that is neither ephemeral nor a container. A parent's growth belongs to its child. */
+    /**
+     * Whether {@link #growth} is attributed to a znode that is neither ephemeral nor a container. If a parent's usage
+     * changes because a child is created or deleted, that growth is attributed to the child.
+     */
     boolean isPersistentGrowth;
 
     private final boolean creates;

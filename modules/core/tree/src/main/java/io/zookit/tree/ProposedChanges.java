@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ProposedChanges {
     private @Nullable ProposedChange oldest;
     private @Nullable ProposedChange newest;
-    /** The first change that the tree has not reached yet; {@code null} if it has reached all of them. */
+    /** The first change whose transaction the committed tree has not applied yet; {@code null} if there is none. */
     private @Nullable ProposedChange ahead;
 
     private int size;
@@ -77,7 +77,8 @@ final class ProposedChanges {
         if (ahead == first) {
             ahead = oldest;
         }
-        // Unlink the node. Once promoted to the old generation, it would otherwise keep all its successors alive.
+        // Unlink the removed change. If it has been promoted to the old generation, its link would otherwise keep all
+        // later changes from being garbage-collected.
         first.next = null;
         size--;
     }

@@ -10,7 +10,9 @@ record QuotaChange(String path, long count, long bytes) {
         return new QuotaChange(path, count + other.count, bytes + other.bytes);
     }
 
-    /** Returns the difference, or {@code null} if it is zero, which removes the entry from a map. */
+    /**
+     * Returns the difference, or {@code null} if it is zero, so that a map's merge or compute method removes the entry.
+     */
     @Nullable
     QuotaChange minus(QuotaChange other) {
         QuotaChange left = new QuotaChange(other.path, count - other.count, bytes - other.bytes);

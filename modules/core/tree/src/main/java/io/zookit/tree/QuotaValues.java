@@ -25,7 +25,7 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
     /** The value of a number that is not set. */
     public static final long NONE = -1;
 
-    /** The four numbers that ZooKeeper defines take at most 130 bytes. */
+    /** The maximum length of the text form. The four values that ZooKeeper defines take at most 130 bytes. */
     private static final int TEXT_BYTES_MAX = 512;
 
     private static final String COUNT = "count";
@@ -44,9 +44,9 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
     }
 
     /**
-     * Parses the data of a quota znode. Older servers stored any data there, and it is parsed for every
-     * write below the quota. A malformed number is therefore treated as missing, and parts that end after
-     * {@link #TEXT_BYTES_MAX} are ignored.
+     * Parses the data of a quota znode. Older servers allowed arbitrary data in such a znode, so a malformed number is
+     * treated as missing. The data is parsed for every write below the quota, so pairs that end after
+     * {@link #TEXT_BYTES_MAX} bytes are ignored.
      */
     static QuotaValues of(PendingZnode node) {
         if (node.dataLength() <= 0) {
@@ -140,7 +140,10 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
         return new QuotaValues(count + countAdded, bytes + bytesAdded, others);
     }
 
-    /** Returns the stored text form. An equals sign terminates the part that the oldest parsers understand. */
+    /**
+     * Returns the stored text form. If there are further values, an equals sign separates them from the count and bytes
+     * values, which are all that the oldest parsers understand.
+     */
     public String text() {
         StringBuilder text = new StringBuilder()
                 .append(COUNT)

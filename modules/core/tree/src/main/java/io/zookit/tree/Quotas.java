@@ -94,8 +94,9 @@ final class Quotas {
     }
 
     /**
-     * Returns the path whose quota a znode below {@link #PREFIX} describes. The result is empty for other znodes, and
-     * for the root, which cannot have a quota.
+     * Given the path of a limits or stats znode below {@link #PREFIX}, returns the path that its quota applies to.
+     * Returns an empty string if the path does not end with the given name, or if it refers to the root, which cannot
+     * have a quota.
      */
     private static String owner(String path, String name) {
         return path.endsWith(name) ? path.substring(ZnodePath.QUOTA.length(), path.length() - name.length()) : "";

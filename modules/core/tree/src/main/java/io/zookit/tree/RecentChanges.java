@@ -33,7 +33,10 @@ public final class RecentChanges {
 
     /** The zxids strictly between two consecutive transactions, which a change of epoch has skipped. */
     private record Gap(long after, long before) {
-        /** A new Apache leader reports the start of its epoch as its zxid, although no transaction has it. */
+        /**
+         * Returns whether a zxid was skipped. The zxid with counter 0 in the new epoch does not count as skipped: no
+         * transaction has it, but a new Apache ZooKeeper leader reports it as its last zxid.
+         */
         boolean contains(long zxid) {
             return after < zxid && zxid < before && zxid != Zxid.of(Zxid.epoch(before), 0);
         }

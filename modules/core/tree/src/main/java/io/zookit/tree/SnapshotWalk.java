@@ -18,16 +18,22 @@ import java.util.Objects;
  * owns the tree.
  */
 public final class SnapshotWalk {
-    /** The extra work per created znode: one more znode to skip, and part of one more page. */
+    /**
+     * The number of extra visits that a step makes for each znode created since the last step. A new znode costs one
+     * visit to skip it, and a fraction of a visit for an additional page.
+     */
     private static final int VISITS_PER_CREATION = 2;
 
     /**
-     * The maximum depth at which an early capture rebuilds its ancestors' linked paths instead of looking them up in a
-     * map.
+     * The maximum depth of the ancestors whose linked paths are rebuilt each time a znode is captured ahead of the
+     * walk. The paths of deeper ancestors are cached in {@link #sharedPaths}.
      */
     private static final int UNSHARED_DEPTH_MAX = 8;
 
-    /** The captured data at which a step ends early. Captured data stays in memory until it is written, even if its znode changes. */
+    /**
+     * The number of captured data bytes after which a step ends early. This bounds memory use, because captured data
+     * stays in memory until it is written, even if its znode changes.
+     */
     private static final int STEP_BYTES_MAX = 256 << 10;
 
     private final ZnodeStore znodes;
@@ -43,7 +49,10 @@ public final class SnapshotWalk {
 
     private final Deque<Directory> stack = new ArrayDeque<>();
 
-    /** The paths of the deeper ancestors of znodes that were captured early, shared by all captures below them. */
+    /**
+     * The cached paths of ancestors deeper than {@link #UNSHARED_DEPTH_MAX}. All znodes that are captured ahead of the
+     * walk below such an ancestor share its path.
+     */
     private final IdentityHashMap<Znode, LinkedPath> sharedPaths = new IdentityHashMap<>();
 
     private int createdSinceStep;
@@ -78,8 +87,8 @@ public final class SnapshotWalk {
      * Advances the walk. It does some extra work for each znode created since the last step, so that a directory cannot
      * grow faster than it is walked.
      *
-     * @param nodesMax the number of znodes to visit, at least 1; the last page, which holds up to a few hundred znodes,
-     *     is finished unless the step has captured 256 KiB of data
+     * @param nodesMax the number of znodes to visit, at least 1. The step may exceed it to finish the current page,
+     *     which holds up to a few hundred znodes, and ends early once it has captured 256 KiB of data.
      * @return whether the walk is complete, after which further steps do nothing
      * @throws IllegalStateException if the walk was aborted
      */

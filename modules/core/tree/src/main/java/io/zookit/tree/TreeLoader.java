@@ -16,10 +16,16 @@ import org.jspecify.annotations.Nullable;
  * only by the thread that owns the tree.
  */
 public final class TreeLoader {
-    /** The number of children from which further children of a znode are {@linkplain DeferredChildren deferred}. */
+    /**
+     * The number of children at which a znode counts as a large directory, whose further children are
+     * {@linkplain DeferredChildren deferred}.
+     */
     static final int LARGE_DIRECTORY_CHILDREN = 1 << 10;
 
-    /** Deferred children are linked when they reach this number and an eighth of the tree, which bounds their heap. */
+    /**
+     * Deferred children are added to their parents once their number reaches both this value and an eighth of the
+     * tree's znode count. This bounds the heap used to hold them.
+     */
     private static final int DEFERRED_MIN = 1 << 20;
 
     private static final int DEFERRED_DIVISOR = 8;
@@ -78,7 +84,8 @@ public final class TreeLoader {
             if (above == null || slash + 1 == path.length()) {
                 throw broken(path, stat, "comes without its parent");
             }
-            // A znode with a cversion of 0 never had children, so it is unlikely to be looked up as a parent.
+            // Defer only znodes with a cversion of 0. They never had children, so they are unlikely to be looked up as
+            // a parent before they are linked.
             if (stat.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
                 Znode child = znodes.addUnlinked(path, slash + 1, data, acl, stat, null);
                 defer(above, child, znodes.nameHash(path, slash + 1));

@@ -37,7 +37,9 @@ public final class TreeReplacement {
     private enum Kind {
         /** Create or update the znode to match the target. */
         COMPARE,
-        /** The same, after removing a znode of a different type or owner at that path. */
+        /**
+         * Like {@link #COMPARE}, but run after removing an existing znode with a different type or owner at that path.
+         */
         COMPARE_AGAIN,
         /** Process the children. */
         ENTER,
@@ -237,7 +239,7 @@ public final class TreeReplacement {
             steps.push(new Step(Kind.REMOVE_EMPTY, linked));
             forEachChild(now.find(path), linked, child -> steps.push(new Step(Kind.REMOVE, child)));
         }
-        // If a client has just created another child, the next pass handles it.
+        // Otherwise a client has just created another child, and the next pass deletes the znode.
     }
 
     private void count(String path, PendingTree pending) {

@@ -51,8 +51,8 @@ public final class Znode implements PendingZnode {
 
     /**
      * The length of the name as a varint (seven bits per byte, low bits first, high bit set on all bytes but the last),
-     * the name, and the data unless it has its own array. New data is written in place if it fits. In a large tree, a
-     * new array per change would survive the next garbage collection and be copied while clients wait.
+     * the name, and the data unless it has its own array. New data is written in place if it fits, because in a large
+     * tree a new array per change would survive the next garbage collection and be copied while clients wait.
      */
     private byte[] content;
 

@@ -122,7 +122,7 @@ final class ZnodeStore {
         walk = null;
     }
 
-    /** Ends a completed walk. No znode has a mark from an earlier walk any more. */
+    /** Ends a completed walk. The walk has marked every znode, so no marks from earlier walks remain. */
     void walkCompleted() {
         walk = null;
         unfinishedWalks = 0;

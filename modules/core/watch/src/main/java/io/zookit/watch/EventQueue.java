@@ -29,8 +29,8 @@ final class EventQueue<W> {
     }
 
     /**
-     * Switches to the parent. Watchers added from now on receive the event for the parent, even if they also receive
-     * the one for the znode.
+     * Switches to the parent's event. Watchers added from now on receive the event for the parent, even if they also
+     * receive the one for the znode.
      */
     void turnToParent() {
         nodeEvents = queue.size();

@@ -38,7 +38,7 @@ enum WatchMode {
         this.inChildTable = inChildTable;
     }
 
-    /** Returns the number of tables that this mode belongs to. */
+    /** Returns how many of Apache ZooKeeper's two watch tables (data and child) would hold a watch of this mode. */
     int tables() {
         return (inDataTable ? 1 : 0) + (inChildTable ? 1 : 0);
     }

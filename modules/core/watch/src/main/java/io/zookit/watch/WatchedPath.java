@@ -93,7 +93,9 @@ final class WatchedPath<W> extends Hashed {
     }
 
     /**
-     * Returns the number of tables, of the two, that {@code mode} would add the watcher to, given its current modes.
+     * Returns how much adding {@code mode} would raise the watcher's watch count. This is the number of Apache
+     * ZooKeeper's watch tables (data and child) that would hold the new watch and hold none of the watcher's current
+     * watches on this path.
      */
     int tablesOnlyBy(WatchMode mode, WatcherEntry<W> watcher) {
         int tables = 0;

@@ -81,7 +81,8 @@ public final class ChunkedResult {
         for (int left = PIECES_PER_TURN; left > 0 && size < PIECES_MAX && rest.hasNext(); left--) {
             Object piece = rest.next();
             size++;
-            // One entry can exceed the limit by itself, such as a session with all its watches.
+            // Count the values inside an entry too, because one entry, such as a session with all its watches, can
+            // exceed the limit by itself.
             if (piece instanceof Map.Entry<?, ?> entry && entry.getValue() instanceof Collection<?> values) {
                 int kept = Math.min(values.size(), PIECES_MAX - size);
                 size += kept;

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * type if it is sequential or has a TTL.
  */
 public final class AuditedWrites {
-    /** The user field is repeated for each part of a multi, so both its length and that of each name in it are limited. */
+    /**
+     * The maximum length of the user field. The field is repeated for each operation of a multi, so both its total
+     * length and the length of each name in it are limited.
+     */
     private static final int USERS_LENGTH_MAX = 1024;
 
     private static final int USER_LENGTH_MAX = 512;

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 /** A four-letter command with a constant response. */
 record ConstantCommand(String name, String text) implements FourLetterCommand {
     /**
-     * Returns the replacement for a command that is not on the whitelist. Tools compare the whole response, so it is
-     * exactly ZooKeeper's line.
+     * Returns a command that only reports that the given command is not on the whitelist. The message is identical to
+     * ZooKeeper's, because tools compare the whole response.
      */
     static FourLetterCommand forbidden(FourLetterCommand command) {
         return new ConstantCommand(

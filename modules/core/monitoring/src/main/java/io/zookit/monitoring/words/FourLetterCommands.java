@@ -73,7 +73,8 @@ public final class FourLetterCommands {
     }
 
     /**
-     * Returns the command for a code. For a command that is not on the whitelist, the result only reports that.
+     * Returns the command for a code. If that command is not on the whitelist, returns a substitute that responds with
+     * a "not in the whitelist" message.
      *
      * @param code a code for which {@link #isWord} returns true
      */

@@ -26,7 +26,10 @@ final class MntrCommand implements FourLetterCommand {
         return Stream.concat(who, numbers);
     }
 
-    /** Formats the server's role in the ensemble. An observer also reports the server that it observes. */
+    /**
+     * Formats the lines for the server's role in the ensemble. For an observer, they include the ID of the server from
+     * which it receives transactions.
+     */
     private static String place(ServerFacts facts, @Nullable EnsembleFacts ensemble) {
         String state = facts.peerState();
         String text = state == null ? "" : "zk_peer_state\t" + state + "\n";

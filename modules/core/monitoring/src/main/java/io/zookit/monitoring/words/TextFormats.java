@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 /** Formatting helpers shared by the four-letter commands. */
 final class TextFormats {
     private static final double DECIMALS = 10_000;
-    /** Uses the calendar year, not the week-based year, and the zone name for standard or daylight saving time. */
+    /**
+     * The date format. It uses the calendar year, not the week-based year, and prints the time zone name for standard
+     * or daylight saving time, whichever applies.
+     */
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
