@@ -102,8 +102,8 @@ final class PluginAssembler {
     }
 
     /**
-     * Returns an exception that lists all errors. If the only error is a plugin's rejection of its settings, that
-     * exception becomes the cause, because the underlying failure may not be a configuration error.
+     * Returns an exception that lists all errors. If the only error is that a plugin rejected its settings, the
+     * plugin's exception is attached as the cause, because the underlying failure may not be a configuration error.
      */
     StartException refusal(List<String> errors) {
         StartException refusal = new StartException(errors);

@@ -305,7 +305,8 @@ public final class Plugins {
                 lives.put(plugin, living);
             }
         });
-        // Register all first: the contract requires closing even those that a failure keeps from starting.
+        // Register every plugin for closing before starting any. The Lifecycle contract requires a plugin to be closed
+        // even if another plugin's failure prevents it from starting.
         lives.forEach((plugin, living) -> PluginLifecycles.closeWith(plugin, living, running, calls()));
         lives.forEach(PluginLifecycles::start);
     }

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  * @param newestName the highest zxid in a file name; the data extends at least to this transaction
  */
 public record StoredData(Path folder, long newestName) {
-    /** Apache ZooKeeper's directory name. The next constant is the id of the storage that reads it. */
+    /**
+     * The name of Apache ZooKeeper's data subdirectory. The next constant is the id of the storage plugin that reads
+     * it.
+     */
     private static final String APACHE_FOLDER = "version-2";
 
     private static final String APACHE_STORAGE = "files";

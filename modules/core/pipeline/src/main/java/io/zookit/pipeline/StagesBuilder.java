@@ -589,7 +589,10 @@ final class StagesBuilder {
         return TimedTask.of(now -> deferredRequests.resumeReady(now, execute), deferredRequests::nextDeadlineMillis);
     }
 
-    /** Expires sessions by the ingress watermark, so that no session expires while its latest request is still queued. */
+    /**
+     * Returns the task that expires sessions. It compares deadlines with the ingress watermark instead of the current
+     * time, so that no session expires while its latest request is still queued.
+     */
     private TimedTask sessionExpiry(SessionLifecycle sessions) {
         return TimedTask.of(
                 now -> sessions.expire(watermark.millis()),

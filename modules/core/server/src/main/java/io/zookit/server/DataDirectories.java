@@ -57,7 +57,10 @@ final class DataDirectories {
         }
     }
 
-    /** With {@code datadir.autocreate=false}, an empty directory is more likely an unmounted volume than a new server. */
+    /**
+     * Checks that a directory exists and is writable. With {@code datadir.autocreate=false}, it must also contain a
+     * storage subdirectory, because an empty directory is more likely an unmounted volume than a new server.
+     */
     private static void validate(Config config, Path directory) {
         if (!Files.isDirectory(directory)) {
             throw new DataDirectoryException(directory.toAbsolutePath()
@@ -153,7 +156,7 @@ final class DataDirectories {
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
             for (StoredData foreign : Files.isDirectory(directory) ? StoredData.in(directory) : List.<StoredData>of()) {
                 if (foreign.storage().equals(own)) {
-                    // An empty storage may already have created a file.
+                    // Skip the selected storage's own directory: even an empty storage may already have created a file.
                     continue;
                 }
                 throw new DataDirectoryException(

@@ -47,7 +47,8 @@ final class EnsembleStatusCommand {
 
     private CommandAnswer collect() {
         if (collector == null) {
-            // The server has no TLS client. For a member with only a TLS port, the collector uses the leader's view.
+            // The server has no TLS client, so it cannot probe a member that has only a TLS port. For such a member,
+            // the collector uses the status that the leader reports.
             collector = new StatusCollector(
                     new SocketNetwork(null, PROBE_MILLIS), MembershipLookup.NONE, threads, System::currentTimeMillis);
         }

@@ -43,7 +43,7 @@ final class InProcessTransport implements Transport {
         InProcessConnection connection = new InProcessConnection(peer, handler, answers, transport, open::remove);
         open.add(connection);
         if (closed) {
-            // A concurrent close may have missed this connection.
+            // The transport was closed concurrently and may have missed this connection, so remove it here.
             open.remove(connection);
             throw new ServerBusyException("the server stops");
         }

@@ -50,7 +50,10 @@ final class PipelineSettings {
     private static final int CHANGES_HEAP_SHARE = 128;
 
     private static final int AUTH_TIMEOUT_MILLIS = 5_000;
-    /** Longer than a normal election, so that an election alone does not move clients to read-only mode. */
+    /**
+     * The minimum time without a leader before read-only mode starts. It is longer than a normal election, so that an
+     * election alone does not move clients to read-only mode.
+     */
     private static final int READ_ONLY_AFTER_MILLIS_MIN = 2_000;
 
     private PipelineSettings() {}
@@ -209,8 +212,9 @@ final class PipelineSettings {
     }
 
     /**
-     * Returns the connection rate limit. With weights enabled, the configured token counts are in units of new global
-     * sessions, and no kind of session weighs less than a local one.
+     * Returns the connection rate limit. If weights are enabled, the configured token counts are multiplied by the
+     * weight of a new global session, and the weights of global and resumed sessions are raised to at least that of a
+     * local session.
      */
     private static ConnectionRate connectionRate(Config config) {
         boolean weighted = config.flag("connection_throttle_weight_enabled");

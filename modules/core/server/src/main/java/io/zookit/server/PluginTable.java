@@ -19,7 +19,10 @@ final class PluginTable {
         out.flush();
     }
 
-    /** Returns the CHOSEN column. If two plugins have a selected id, startup fails and neither is used. */
+    /**
+     * Returns the text of the CHOSEN column. If two installed plugins have the same selected id, both are marked as
+     * duplicates, because startup would fail and use neither.
+     */
     private static String choice(InstalledPlugin plugin, List<InstalledPlugin> plugins) {
         if (!plugin.chosen()) {
             return "-";

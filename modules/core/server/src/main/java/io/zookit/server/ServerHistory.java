@@ -49,7 +49,10 @@ final class ServerHistory implements HistoryAccess {
     private static final int CHANGES_DEFAULT = 100;
     private static final int CHANGES_MAX = 1_000;
 
-    /** A response holds data as Base64 text, as JSON text and as bytes, so it may take only a part of the query's memory. */
+    /**
+     * The query's memory limit is divided by this number to get the limit for the data in a response. That data is held
+     * several times: as Base64 text, as JSON text and as bytes.
+     */
     private static final int RESPONSE_DIVISOR = 4;
 
     private final WatchedServer server;
@@ -183,7 +186,10 @@ final class ServerHistory implements HistoryAccess {
         }
     }
 
-    /** The end of the log may hold proposals that are never committed. */
+    /**
+     * Returns the last zxid that the server has applied. Queries stop there, because the end of the log may hold
+     * proposals that are never committed.
+     */
     private long committedZxid() {
         CommandAnswer response = server.run("server_stats", Map.of());
         if (response.facts().get("server_stats") instanceof Map<?, ?> stats

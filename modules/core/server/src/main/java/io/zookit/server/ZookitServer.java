@@ -185,7 +185,8 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * Submits an empty task so that the transport creates its threads, which takes as long as recovering a small tree.
+     * Submits an empty task so that the transport creates its threads early. Creating them takes as long as recovering
+     * a small tree.
      */
     private static void open(Transport transport) {
         try {
@@ -348,7 +349,8 @@ public final class ZookitServer implements AutoCloseable {
         try {
             new NamedThreads(name, "stop").newThread(() -> closeAfter(cause)).start();
         } catch (OutOfMemoryError noThread) {
-            // Report the failure without closing. The process then exits, which releases the resources.
+            // No thread can be created, so report the failure without closing the components. The process then exits,
+            // which releases the resources.
             cause.addSuppressed(noThread);
             stopped.completeExceptionally(cause);
         }

@@ -70,7 +70,10 @@ final class IsolatedStorage implements Storage {
         return new Values(part(given.values(), "values"), context);
     }
 
-    /** Rejects a null component at once. Otherwise the failure would occur later, in server code. */
+    /**
+     * Returns a component that the plugin supplied, or throws if it is null. Without this check, the failure would
+     * occur later, in server code.
+     */
     private <T> T part(@Nullable T part, String method) {
         if (part == null) {
             throw new StorageException(

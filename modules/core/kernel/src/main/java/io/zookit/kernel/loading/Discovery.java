@@ -78,8 +78,8 @@ public final class Discovery {
     }
 
     /**
-     * Returns the provider of a plugin, or else that of its {@linkplain PluginName#alias alias}. If there are
-     * duplicates, which have already been reported, returns the first.
+     * Returns the provider of a plugin or, if there is none, the provider of the plugin's {@linkplain PluginName#alias
+     * alias}. If there are duplicates, which have already been reported, returns the first.
      */
     public Optional<DiscoveredPlugin> candidate(PluginName name) {
         Optional<DiscoveredPlugin> exact = exactly(name);

@@ -19,8 +19,9 @@ public record PluginName(PluginKind kind, String id) {
     }
 
     /**
-     * Returns the same id in the other kind for a metrics or management plugin, and this name otherwise. The two kinds
-     * were one in earlier releases, so a configuration may use either name.
+     * Returns the alternative name of this plugin. For a metrics plugin, that is the management plugin with the same
+     * id, and vice versa; for any other kind, it is this name. Metrics and management were a single kind in earlier
+     * releases, so a configuration may use either name.
      */
     public PluginName alias() {
         if (kind == PluginKind.METRICS) {

@@ -82,7 +82,8 @@ public final class ProviderLoader {
             ProviderKinds kind, ServiceLoader<T> loader, Predicate<Class<?>> wanted, Function<Class<?>, String> place) {
         Iterator<ServiceLoader.Provider<T>> found = loader.stream().iterator();
         String current = kind.service().getSimpleName();
-        // Continue after a broken provider so that it hides no others. The bound is for failures that repeat forever.
+        // Continue after a broken provider so that the remaining providers are still found. The number of failures is
+        // limited in case the same failure repeats forever.
         for (int failures = 0; failures < FAILURES_MAX; failures++) {
             try {
                 while (found.hasNext()) {

@@ -36,14 +36,14 @@ final class ServerLibraries implements ModuleFinder {
         try {
             return beside.find(name);
         } catch (FindException mixed) {
-            // The directory is not a valid module directory; it holds an application's assorted jars.
+            // The directory holds an application's assorted jars and is not a valid module directory.
             return Optional.empty();
         }
     }
 
     /**
-     * Returns no modules. The module system calls this to bind services and to resolve automatic modules, and the
-     * logging and tool libraries in the directory must not be added to a plugin that way.
+     * Returns an empty set. The module system calls this method to bind services and to resolve automatic modules.
+     * Listing the directory's modules here would add its logging and tool libraries to the plugin's layer.
      */
     @Override
     public Set<ModuleReference> findAll() {

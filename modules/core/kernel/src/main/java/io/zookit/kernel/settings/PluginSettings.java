@@ -66,8 +66,8 @@ public final class PluginSettings implements Settings {
     }
 
     /**
-     * Returns the entry for a key. The patterns {@code name.N} (any number) and {@code name.*} (any suffix) return the
-     * lines of all matching keys as one value.
+     * Returns the entry for a key. If the key is a pattern, {@code name.N} (any number) or {@code name.*} (any suffix),
+     * the entry's value holds one {@code key=value} line for each matching key.
      */
     private static Optional<ConfigEntry> entry(Config config, String key) {
         if (!key.endsWith(".N") && !key.endsWith(".*")) {
@@ -152,8 +152,8 @@ public final class PluginSettings implements Settings {
     }
 
     /**
-     * Returns whether an entry uses a standard ZooKeeper key. Apache ZooKeeper accepts any number there, so a value
-     * outside the plugin's bounds must not fail startup.
+     * Returns whether an entry uses a standard ZooKeeper key. Apache ZooKeeper accepts any number for such a key, so a
+     * value outside the plugin's bounds must not fail startup.
      */
     private static boolean isStandard(ConfigEntry entry) {
         return KeyCatalogue.find(entry.key())

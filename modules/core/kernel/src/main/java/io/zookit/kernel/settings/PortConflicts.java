@@ -55,7 +55,8 @@ public final class PortConflicts {
      */
     public static void check(Config config, List<PluginName> plugins, List<Problem> problems) {
         if (!Problem.errorsOf(config.problems()).isEmpty()) {
-            // These errors include conflicts within the server lines, and invalid values are replaced by defaults.
+            // Skip the check if the configuration already has errors. Conflicts within the server lines are among those
+            // errors, and invalid ports have been replaced by defaults, which could produce false conflicts.
             return;
         }
         PortConflicts conflicts = new PortConflicts(config);

@@ -49,7 +49,10 @@ public final class AcceptStage implements ConnectionHandler {
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final Queue<ClientConnection> accepted = new ConcurrentLinkedQueue<>();
     private final Queue<ClientConnection> closedConnections = new ConcurrentLinkedQueue<>();
-    /** The identities of the previous connection. Connections from the same host often share this list. */
+    /**
+     * The initial identities of the most recently accepted connection. The list is reused if the next connection has
+     * the same identities, as connections from one host often do.
+     */
     private volatile List<Id> lastIdentities = List.of();
 
     public AcceptStage(
@@ -121,7 +124,8 @@ public final class AcceptStage implements ConnectionHandler {
                 clock.monotonicMillis());
         connections.add(client);
         accepted.add(client);
-        // The state thread enforces the handshake timeout, and a client that sends nothing would trigger no cycle.
+        // Schedule a cycle so that the state thread starts enforcing the handshake timeout. A client that sends nothing
+        // would not trigger a cycle by itself.
         executor.schedule();
         return new Receiver(client, placed, address);
     }

@@ -208,7 +208,10 @@ public final class AuthenticateStage implements AutoCloseable {
                     step instanceof AuthStep.Denied denied ? denied.reason() : "the scheme failed: step returned null");
         }
 
-        /** Guards the plugin's validity check, because it runs on the state thread, which must not see exceptions. */
+        /**
+         * Wraps the plugin's validity check so that a failure is logged and treated as expiry. The check runs on the
+         * state thread, where an exception would stop the server.
+         */
         private BooleanSupplier guarded(BooleanSupplier lasts) {
             Objects.requireNonNull(lasts, "lasts");
             return () -> {
@@ -266,9 +269,9 @@ public final class AuthenticateStage implements AutoCloseable {
     }
 
     /**
-     * Denies and interrupts the attempts that have timed out. If no thread has started an attempt, the connection is
-     * closed without a denial: client libraries then reconnect and keep their session, which a denial would end. Call
-     * only on the state thread.
+     * Denies and interrupts the attempts that have timed out. If no thread has started an attempt yet, its connection
+     * is closed without a denial. Client libraries then reconnect and keep their session, whereas a denial would make
+     * them end it. Call only on the state thread.
      */
     public void denyTimedOut(long nowMillis, ReplyStage replies) {
         Map.Entry<Long, Attempt> oldest;

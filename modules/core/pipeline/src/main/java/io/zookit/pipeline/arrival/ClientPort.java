@@ -18,11 +18,14 @@ import org.slf4j.LoggerFactory;
 public final class ClientPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
     /**
-     * The delay before retrying a failed bind. Another process may hold the port, or another machine the address, for a
-     * short time.
+     * The delay before retrying a failed bind. The failure may be temporary: another process may still hold the port,
+     * or another machine may still hold the IP address.
      */
     private static final long RETRY_MILLIS = 5_000;
-    /** The maximum backoff when only the host changes, since the transport may release the port during each attempt. */
+    /**
+     * The maximum retry delay when the new address differs only in its host. Such retries back off because the
+     * transport may have to release the current port during each attempt.
+     */
     private static final long SAME_PORT_RETRY_MILLIS_MAX = 60_000;
 
     private final Transport transport;
@@ -135,7 +138,10 @@ public final class ClientPort implements AutoCloseable {
         return moveNow(address) ? 0 : later(address);
     }
 
-    /** Schedules a retry for an address, unless a newer one has been requested. */
+    /**
+     * Schedules a retry for an address, unless a newer one has been requested. Returns the delay in milliseconds before
+     * the worker's next step.
+     */
     private synchronized long later(String address) {
         if (wanted != null) {
             return 0;
@@ -182,7 +188,10 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    /** A server line may name the secure port. That port never accepts plaintext. */
+    /**
+     * Returns whether an address has the same port as the TLS-only listener. A server line may name that port, but it
+     * must never be opened for plaintext.
+     */
     private static boolean hasPortOf(Optional<InetSocketAddress> secure, InetSocketAddress address) {
         return secure.filter(listener -> listener.getPort() == address.getPort())
                 .isPresent();

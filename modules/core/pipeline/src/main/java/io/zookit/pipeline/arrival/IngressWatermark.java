@@ -40,7 +40,10 @@ public final class IngressWatermark {
         return watermarkMillis;
     }
 
-    /** Returns whether the watermark lags. It catches up in the cycle in which credits become available again. */
+    /**
+     * Returns whether the watermark lags because requests are still queued. It catches up in the cycle in which
+     * proposal credits become available again.
+     */
     public boolean isBehind() {
         return behind;
     }

@@ -56,7 +56,7 @@ public final class AuthExecutor {
                 threads.execute(work);
                 return true;
             } catch (RejectedExecutionException | OutOfMemoryError full) {
-                // Handled below, like exceeding the byte limit.
+                // Fall through and reject the task, as when the byte limit is exceeded.
             }
         }
         release(credentialBytes);

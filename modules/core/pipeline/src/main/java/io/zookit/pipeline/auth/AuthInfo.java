@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuthInfo {
     /**
-     * The limit is far above normal use. It is needed because every identity is checked for each request and forwarded
-     * to the leader with each write.
+     * The maximum number of identities per connection, far above normal use. A limit is needed because every identity
+     * is checked for each request and forwarded to the leader with each write.
      */
     static final int IDENTITIES_MAX = 1_000;
 
@@ -79,7 +79,10 @@ public final class AuthInfo {
         return identities;
     }
 
-    /** Recomputes the identities, including the grants, so that a granted identity expires with its source. */
+    /**
+     * Recomputes the identities, including the granted ones, so that a granted identity disappears when the identity
+     * for which it was granted expires.
+     */
     private List<Id> known() {
         Set<Id> known = new LinkedHashSet<>(initial);
         authentications.forEach(proof -> known.add(proof.id()));

@@ -44,7 +44,10 @@ public final class ClientConnection implements Caller, CommandClient {
     private final long acceptedMillis;
     private volatile boolean closed;
 
-    /** Set by the state thread before it sends the response that the client must await; read by the transport thread. */
+    /**
+     * Whether the client uses the extended form of multiRead. The state thread sets this before it sends the
+     * extension's announcement, which the client must receive before using that form. Read by the transport thread.
+     */
     private volatile boolean extendedMultiRead;
 
     // Transport thread (DECODE)
@@ -355,7 +358,10 @@ public final class ClientConnection implements Caller, CommandClient {
         paused = now;
     }
 
-    /** Returns whether the server has paused reading, in which case inactivity is not the client's fault. */
+    /**
+     * Returns whether the server has paused reading from this connection. While it has, a lack of requests does not
+     * mean that the client is inactive.
+     */
     public boolean isReadingPaused() {
         return queueFull || paused;
     }

@@ -88,7 +88,7 @@ public final class InFlight {
         readyZxid = AT_FRONT;
     }
 
-    /** Resets this entry to undecided, because its transaction is in no log and never will be. */
+    /** Resets this entry to undecided, because its transaction was discarded before any server logged it. */
     public void markUndecided() {
         header = null;
         txn = null;

@@ -34,7 +34,10 @@ public final class OutboundBufferTracker {
     /** The bytes that large responses may copy per cycle, so that small responses do not wait for hundreds of them. */
     private static final int CYCLE_BYTES_MAX = 1 << 20;
 
-    /** The checks without progress before a client is stuck, so that a pause of the server is not blamed on it. */
+    /**
+     * The number of checks without progress that must pass, in addition to the timeout, before a client counts as
+     * stuck. This keeps a pause of the server from being mistaken for a client that has stopped reading.
+     */
     private static final int PATIENCE_LOOKS = 10;
 
     /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */

@@ -121,7 +121,10 @@ public final class RequestIntake {
         }
     }
 
-    /** Resumes paused connections in FIFO order, even under constant write load, since they may have a ping waiting. */
+    /**
+     * Resumes paused connections in FIFO order. This happens even under constant write load, because a paused
+     * connection may have a ping waiting to be read.
+     */
     void resumePausedConnections() {
         ClientConnection paused;
         long freeSlots = ring.freeSlots();

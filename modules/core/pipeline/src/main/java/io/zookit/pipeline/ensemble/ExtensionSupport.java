@@ -32,7 +32,10 @@ public final class ExtensionSupport {
     private final Set<Long> lacking = new TreeSet<>();
     private List<MemberReport> members = List.of();
 
-    /** Publishes the names of the extensions, and follows those of the other members. */
+    /**
+     * Registers the extensions, publishes their names to the other members, and subscribes to the names that those
+     * members publish.
+     */
     public ExtensionSupport(
             List<ProtocolExtension> plugins, int txnBytesMax, ServerRole role, MemberAttributes attributes) {
         this.role = role;
@@ -80,9 +83,13 @@ public final class ExtensionSupport {
         }
     }
 
-    /** Returns whether the server that orders writes can execute extended ones. */
+    /**
+     * Returns whether the server that orders writes (this server or its leader) can execute writes that use this
+     * server's extensions.
+     */
     public boolean isLeaderCapable() {
-        // The leader is always reported as connected, but may not have published its epoch yet.
+        // The leader is always among the connected members, but cannot be identified until it has published its epoch.
+        // It is therefore also considered capable if no member lacks the extensions.
         return !role.forwards()
                 || (!members.isEmpty() && lacking.isEmpty())
                 || members.stream().anyMatch(member -> StatusAttributes.leads(member, role) && supports(member));

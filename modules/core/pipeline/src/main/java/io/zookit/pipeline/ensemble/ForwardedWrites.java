@@ -37,7 +37,8 @@ public final class ForwardedWrites implements WritePath {
                 || (body != null && body.usesExtension() && !leaderHasExtensions.getAsBoolean())) {
             drop(connection, request);
         } else if (body == null) {
-            // Reject a malformed write here: an Apache leader would respond with a transaction that has no new zxid.
+            // Reject a malformed write locally. If it were forwarded, an Apache ZooKeeper leader would respond with a
+            // transaction that has no new zxid.
             responses.respondOrQueue(connection, request.refused(ErrorCode.MARSHALLING_ERROR), InFlight.AT_FRONT);
         } else {
             forwarder.forward(connection, request);

@@ -70,7 +70,8 @@ public final class LeaderRequestHandler {
 
     /**
      * The sessions whose creation is proposed but not yet applied here: those of learners' clients, and upgraded local
-     * sessions of this server. A quorum may be ahead of this server, so such a client may already be writing.
+     * sessions of this server. A learner may apply the creation before this server does, so the session's client may
+     * already be sending writes.
      */
     private final SessionTable<ClientConnection> opening = new SessionTable<>();
 
@@ -179,9 +180,9 @@ public final class LeaderRequestHandler {
     }
 
     /**
-     * Returns a placeholder for an unknown session that may be a local session of the learner, which is responsible for
-     * validating it. Returns {@code null} if local sessions are disabled, or if this server issued the id, because the
-     * session has then ended.
+     * Returns a placeholder for an unknown session that may be a local session of the learner. The learner is
+     * responsible for validating such a session. Returns {@code null} if local sessions are disabled. Also returns
+     * {@code null} if this server issued the id, because an unknown session with such an id has ended.
      */
     private @Nullable Session<ClientConnection> localElsewhere(long sessionId) {
         return sessionScope == SessionScope.GLOBAL || sessionId == 0 || ids.isOurs(sessionId)
@@ -215,7 +216,10 @@ public final class LeaderRequestHandler {
         return opening.find(sessionId) != null;
     }
 
-    /** Handles an applied session creation, and carries over a close that has already been proposed. */
+    /**
+     * Handles an applied session creation. If the session's close was proposed in the meantime, marks the new session
+     * as closing.
+     */
     public void opened(Session<ClientConnection> session) {
         Session<ClientConnection> proposed = opening.remove(session.id());
         if (proposed != null && proposed.isClosing()) {
@@ -334,7 +338,10 @@ public final class LeaderRequestHandler {
         }
     }
 
-    /** Delays the rejection until the close is committed, because the session has not ended before that. */
+    /**
+     * Delays rejecting a learner's revalidation until the session's proposed close is committed, because the session
+     * has not ended before then.
+     */
     private void awaitEnd(long learner, long sessionId) {
         awaitingClose.computeIfAbsent(sessionId, unused -> new ArrayList<>()).add(learner);
     }

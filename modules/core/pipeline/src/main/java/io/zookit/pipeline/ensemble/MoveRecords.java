@@ -20,7 +20,10 @@ public final class MoveRecords {
 
     private static final int COUNTER_BITS = 22;
 
-    /** The token of a move to a learner without session fencing. It equals no result of {@link #token}. */
+    /**
+     * The token logged for a move to a learner that does not support session fencing. It differs from every value that
+     * {@link #token} returns.
+     */
     static final int NO_TOKEN = Integer.MIN_VALUE | 1 << COUNTER_BITS;
 
     static final Txn MOVED = new Txn.Rejected(ErrorCode.SESSION_MOVED.code());

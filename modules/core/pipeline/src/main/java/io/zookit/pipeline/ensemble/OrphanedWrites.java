@@ -61,13 +61,13 @@ final class OrphanedWrites {
         return bySession.containsKey(sessionId);
     }
 
-    /** Discards all orphaned writes, because their transactions will not return. */
+    /** Discards all orphaned writes, because the leader will never send back their transactions. */
     void end() {
         bySession.values().forEach(this::forget);
         bySession.clear();
     }
 
-    /** Releases the writes of one session, which will not execute. */
+    /** Discards the orphaned writes of one session, which will never be executed, and releases their resources. */
     void forget(long sessionId) {
         ArrayDeque<InFlight> left = bySession.remove(sessionId);
         if (left != null) {

@@ -88,7 +88,7 @@ public final class RequestForwarder {
         proposals.addForwarded(1);
         consensus.forward(forwarded(connection, request));
         if (Objects.requireNonNull(connection.session(), "session").connection() != connection) {
-            // The connection's close was processed before this request.
+            // The connection's close was processed before this request, so track the write as orphaned.
             disconnected(connection);
         }
     }
@@ -146,15 +146,19 @@ public final class RequestForwarder {
     }
 
     /**
-     * Returns whether the log holds a move of a session that has not been applied. A transaction after that move cannot be the write of a local
-     * connection, even if the xids are equal: earlier connections have lost the session, and the next one is not attached yet.
+     * Returns whether the log holds an unapplied move of a session. A transaction logged after that move cannot be the
+     * write of a connection to this server, even if the xids are equal: the earlier connections have lost the session,
+     * and the next connection is not attached to it yet.
      */
     private boolean isMoving(long sessionId) {
         return !loggedMoves.isEmpty()
                 && loggedMoves.getOrDefault(sessionId, 0L) > state.tree().lastZxid();
     }
 
-    /** Forgets the forwarded writes of a session's earlier connections, which never execute after its move. Call after disconnecting them. */
+    /**
+     * Handles an applied session move. Discards the writes that the session's earlier connections forwarded, because
+     * they can no longer be executed. Call after disconnecting those connections.
+     */
     public void moveApplied(TxnHeader move) {
         loggedMoves.remove(move.sessionId(), move.zxid());
         orphans.forget(move.sessionId());
@@ -283,9 +287,13 @@ public final class RequestForwarder {
         return opening.size() + resuming.size() + syncs.size();
     }
 
-    /** Stops tracking the writes of closed connections, which may never return, and releases their resources. */
+    /**
+     * Stops tracking the writes of closed connections and releases their resources, because the leader may never send
+     * back their transactions.
+     */
     public void clearOrphans() {
-        // A move that was truncated from the log is never applied.
+        // Also drop stale move entries. A move that was truncated from the log is never applied, so its entry would
+        // otherwise remain.
         loggedMoves.values().removeIf(zxid -> zxid <= state.tree().lastZxid());
         orphans.end();
     }

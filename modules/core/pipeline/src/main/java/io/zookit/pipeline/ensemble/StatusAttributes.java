@@ -42,7 +42,10 @@ public final class StatusAttributes {
                 .equals(member.attributes().get(LED_EPOCH));
     }
 
-    /** Adds the members' addresses to a status and, while this server has a leader, which members are connected to it. */
+    /**
+     * Adds the members' client addresses to a status. While this server has a leader, also adds which member is the
+     * leader and which members are connected to it.
+     */
     public static void describe(List<MemberReport> reports, ServerRole role, MemberStatus.Builder status) {
         String epoch = Long.toString(Zxid.epoch(role.epochZxid()));
         for (MemberReport member : reports) {
@@ -51,7 +54,7 @@ public final class StatusAttributes {
                             member.id(),
                             PeerField.SECURE_ADDRESS,
                             member.attributes().get(SECURE));
-            // Under a leader that distributes no reports, nothing is known about the other members.
+            // A member has no attributes if the leader does not support member reports. Its state is then unknown.
             if (role.serves() && !member.attributes().isEmpty()) {
                 status.set(
                         MemberStatus.Field.LEADER,

@@ -78,7 +78,10 @@ public final class Administration implements StateAccess, AutoCloseable {
         return mayAll ? Clearance.GRANTED : Clearance.DENIED;
     }
 
-    /** Applies {@code enforce.auth}, as the client port does. */
+    /**
+     * Returns whether a client has an identity of a scheme that {@code enforce.auth} requires, if any is required. The
+     * client port applies the same check.
+     */
     private boolean hasRequiredScheme(List<Id> identities) {
         Set<String> required = facts.options().limits().requiredSchemes();
         return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
@@ -113,7 +116,8 @@ public final class Administration implements StateAccess, AutoCloseable {
         boolean atRest = inspection.callOnStateThread(() -> want(zxid));
         while (!atRest) {
             pause();
-            // Check this before reading the last snapshot, so that a snapshot that has ended is already recorded.
+            // Check for idleness before reading the last snapshot. If no snapshot is in progress, any snapshot that has
+            // completed is then already recorded.
             atRest = inspection.callOnStateThread(() -> snapshots.isIdle());
             SnapshotAt last = facts.lastSnapshot();
             if (last != before && last.zxid() >= zxid) {

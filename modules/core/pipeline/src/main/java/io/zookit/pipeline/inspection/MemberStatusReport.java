@@ -78,7 +78,8 @@ final class MemberStatusReport {
         if (!facts.options().digest()) {
             return null;
         }
-        // The leader is the reference. If it has diverged, all followers report a mismatch.
+        // The leader's digest is the reference, so the leader always reports ok. If the leader itself has diverged, all
+        // followers report a mismatch.
         if (facts.role().leads() || comparison.isInStep()) {
             return "ok";
         }

@@ -69,7 +69,11 @@ final class SnapshotRestorer {
         }
     }
 
-    /** The loaded snapshot is in memory next to the live tree, which has its own size at first and that of the snapshot in the end. */
+    /**
+     * Returns the maximum heap size of a snapshot that can be restored. The snapshot must stay within the data limit,
+     * and must fit into the heap together with the live tree. The live tree has its current size when the restore
+     * starts, and the snapshot's size when it ends.
+     */
     private long snapshotBytesMax() {
         long used = facts.heap().usedBytes();
         long heap = (long) (Runtime.getRuntime().maxMemory() * HEAP_SHARE);

@@ -10,14 +10,20 @@ import java.util.concurrent.atomic.AtomicLong;
  * request ring, the limit on outstanding proposals, and {@code QueuedReadLimiter}.
  */
 public final class BytesInFlight {
-    /** A request of at most this length has too few parts to expand much. Pings are never delayed. */
+    /**
+     * Requests up to this length are always admitted, so pings are never delayed. Such a request has too few parts to
+     * become much larger when decoded.
+     */
     private static final int UNEXPANDED_BYTES_MAX = 256;
 
     private final int largeBytes;
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
 
-    /** The small requests that are large once decoded, such as a multi with many parts. Large requests do not delay them. */
+    /**
+     * The total size of requests that are short on the wire but large once decoded, such as a multi with many
+     * operations. They are counted separately so that large requests do not delay them.
+     */
     private final AtomicLong expandedBytes = new AtomicLong();
 
     /**

@@ -32,7 +32,10 @@ public record Limits(
         ConnectionRate connections,
         RateRules rates,
         SizeLimits sizes) {
-    /** The length up to which the number of ring slots is a sufficient bound on the memory of requests. */
+    /**
+     * The length up to which a request counts as small. The number of ring slots sufficiently bounds the memory of
+     * small requests, so they need no byte limit.
+     */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 
     /** Creates limits that restrict neither watch memory nor multiRead. */

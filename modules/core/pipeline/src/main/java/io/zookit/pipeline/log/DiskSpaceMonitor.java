@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
 public final class DiskSpaceMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long INTERVAL_MILLIS = 1_000;
-    /** The disk is checked before the interval ends if the log has grown by the floor divided by this number. */
+    /**
+     * The free space is measured again ahead of schedule once the log has grown by the floor divided by this number.
+     */
     private static final int LOOKS_PER_FLOOR = 8;
 
     private final Storage storage;
@@ -120,7 +122,10 @@ public final class DiskSpaceMonitor {
         return low || (logGrowth.bytes() >= loggedBytesNextCheck && roomByNow() < floorBytes);
     }
 
-    /** Estimates a lower bound of the free space, since one cycle can log much data after the last measurement. */
+    /**
+     * Returns a conservative estimate of the current free space: the last measurement minus the reserved space and the
+     * bytes logged since. A single cycle can log a lot of data after the measurement.
+     */
     private long roomByNow() {
         return usableBytes - reservedBytes - (logGrowth.bytes() - loggedBytes);
     }

@@ -22,7 +22,10 @@ import java.util.List;
  * would wait forever if the log thread had failed.
  */
 public final class LogQueue {
-    /** Slots in addition to the credits, because a request that upgrades a local session needs two transactions. */
+    /**
+     * The number of ring slots beyond the number of proposal credits. They are needed because a request that upgrades a
+     * local session produces two transactions.
+     */
     public static final int SPARE_SLOTS = 2;
 
     private static final long NOTHING = -1;

@@ -25,13 +25,19 @@ public final class HeapMonitor implements TimedTask {
     private static final int WARNING_INTERVAL_MILLIS = 3_600_000;
     private static final double WARNING_SHARE = 0.8;
 
-    /** The warning ends below this share, so that data near the threshold does not fill the log. */
+    /**
+     * The share of the data limit below which the warning is cleared. It is lower than the warning threshold, so that
+     * usage that hovers around that threshold does not flood the log.
+     */
     private static final double RECOVERED_SHARE = 0.75;
 
     /** The part of the heap for data, watches, responses and snapshots. The rest is for requests, the consensus and garbage. */
     private static final double SHARED_PART = 13.0 / 16;
 
-    /** Building a response takes up to three times its size. */
+    /**
+     * The free heap is divided by this number to get the limit for unread responses, because building a response takes
+     * up to three times its size.
+     */
     private static final int RESPONSE_DIVISOR = 3;
 
     private static final int RESPONSE_FLOOR_DIVISOR = 32;

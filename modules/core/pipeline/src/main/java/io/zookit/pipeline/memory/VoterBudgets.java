@@ -26,7 +26,10 @@ public final class VoterBudgets {
 
     private VoterBudgets() {}
 
-    /** Sets the budgets of a limit now and whenever the reports change. */
+    /**
+     * Publishes this server's data limit and keeps {@code limit} up to date: it enforces this server's budget
+     * immediately, and the budgets of all voters as their reports arrive.
+     */
     public static void connect(HeapBudget heap, MemberAttributes attributes, DataLimit limit) {
         List<Budget> own = heap.dataBytes() == 0 ? List.of() : List.of(new Budget(heap.dataBytes(), heap.layout()));
         if (!own.isEmpty()) {

@@ -157,7 +157,10 @@ public final class AdmissionControl {
                 : new Refusal(code, ErrorCode.OPERATION_TIMEOUT);
     }
 
-    /** Exempts pings, which keep a session alive, and closeSession, which frees resources. Both reduce load. */
+    /**
+     * Returns whether a request may be dropped or throttled. Pings, which keep a session alive, and closeSession, which
+     * frees resources, are exempt because both reduce load.
+     */
     private static boolean mayBeDropped(Request request) {
         return request.code() != OpCode.PING && request.code() != OpCode.CLOSE_SESSION;
     }

@@ -88,8 +88,9 @@ public final class PrepareStage {
     }
 
     /**
-     * Applies an authentication result after the client's earlier requests, which must not see the new identities. Like
-     * any other response, this one needs a session lease.
+     * Applies an authentication result once the client's earlier requests have completed, because those requests must
+     * not see the new identities. Like any other response, the authentication response also waits for a valid session
+     * lease.
      */
     private void authenticateInOrder(Authentication result) {
         ClientConnection connection = result.connection();
@@ -110,7 +111,10 @@ public final class PrepareStage {
         }
     }
 
-    /** The response to an auth packet carries no zxid; the response to a SASL request does. */
+    /**
+     * Applies an authentication result, sends the response, and resumes reading unless the client is denied. The
+     * response to an auth packet carries no zxid; the response to a SASL request does.
+     */
     private void authenticated(ClientConnection connection, int xid, boolean asked, AuthVerdict verdict) {
         if (!connection.authenticate(verdict)) {
             replies.deny(connection, xid, asked);

@@ -61,7 +61,7 @@ public final class ProposeStage {
     public TxnHeader nextHeader(long sessionId, int cxid) {
         long lastZxid = proposals.lastZxid();
         long next = Zxid.counter(lastZxid) == Zxid.COUNTER_MAX ? Zxid.of(Zxid.epoch(lastZxid) + 1, 1) : lastZxid + 1;
-        // A restore may require a later epoch. A standalone server simply continues there; an ensemble holds an
+        // A restore may require a later epoch. A standalone server simply continues in that epoch; an ensemble holds an
         // election.
         next = Math.max(next, Zxid.of(state.pending().requiredEpoch(), 1));
         return new TxnHeader(sessionId, cxid, next, clock.wallMillis());

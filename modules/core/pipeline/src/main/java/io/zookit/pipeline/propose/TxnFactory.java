@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TxnFactory {
     /**
-     * The lower bound of the ACL size limit. Apache ZooKeeper reads records this much larger than its request limit.
+     * The minimum value of the limit on a transaction's ACL size. Apache ZooKeeper can read log records that exceed its
+     * request size limit by this many bytes.
      */
     private static final int ACL_BYTES_MIN = 1 << 10;
 

@@ -113,7 +113,10 @@ public final class DeferredRequests {
         }
     }
 
-    /** A closed connection gets no responses, so it needs no lease. */
+    /**
+     * Returns whether a request must wait for a lease renewal. A closed connection gets no responses, so it needs no
+     * lease.
+     */
     private static boolean lacksLease(ClientConnection connection, Request request) {
         return !connection.hasLeaseAt(request.receivedNanos()) && !connection.isClosed();
     }
@@ -140,7 +143,8 @@ public final class DeferredRequests {
     private void account(ClientConnection connection, DeferredQueue deferred, Request request) {
         inFlight.remove(request);
         requestBytes += DeferredQueue.cost(request);
-        // A client may use as much of the budget as remains free, so one client gets at most half of it.
+        // Pause reading once this client's usage exceeds the unused part of the budget. A single client can therefore
+        // use at most half of the budget.
         if (deferred.bytes() > requestBytesMax - requestBytes) {
             connection.queueFull(true);
         }

@@ -152,7 +152,8 @@ public final class ResponseSequencer {
             ended(connection, first);
             Request request = first.request();
             if (request == null) {
-                // A new session or a barrier. The connection may be idle from now on.
+                // An entry without a request is a session creation or a barrier. Free the queue if it is empty, because
+                // the connection may stay idle from now on.
                 connection.endWaiting();
             } else if (request instanceof WriteRequest<?> write) {
                 respondToWrite(connection, write, first.txn(), first.outcome());
@@ -170,11 +171,12 @@ public final class ResponseSequencer {
     }
 
     /**
-     * Responds to everything that a client sent before a write. Call this directly before the write is applied, so that no earlier read sees it.
+     * Responds to all requests that a client sent before a write. Call this directly before the write is applied, so
+     * that no earlier read sees the write.
      *
-     * <p>An earlier sync is complete at this point even if the leader's response to it is still in flight: the write was proposed after the sync
-     * arrived, and everything committed before the write has been applied. SESSION_MOVED is excluded because it may belong to a request with the
-     * same xid from another connection.
+     * <p>An earlier sync is complete at this point even if the leader's response to it is still in flight: the write
+     * was proposed after the sync arrived, and everything committed before the write has been applied. Nothing is done
+     * for a SESSION_MOVED rejection, because it may belong to a request with the same xid from another connection.
      */
     public void respondAheadOf(InFlight write) {
         ClientConnection connection = write.connection();
@@ -205,7 +207,10 @@ public final class ResponseSequencer {
         }
     }
 
-    /** Abandons the pending requests of the selected connections among those that wait for the given writes. */
+    /**
+     * Abandons the pending requests of each connection that waits for one of the given writes and matches the
+     * predicate.
+     */
     public void abandon(Queue<InFlight> proposed, Predicate<ClientConnection> chosen) {
         for (InFlight write : proposed) {
             ClientConnection connection = write.connection();
@@ -328,8 +333,8 @@ public final class ResponseSequencer {
     private void respondToWrite(ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome) {
         audit.decided(connection, connection.peer(), request.code(), request.body(), outcome);
         if (outcome.failedWith(ErrorCode.SESSION_MOVED)) {
-            // As in ZooKeeper, close without a response. The client may really be connected here while the leader's
-            // record is outdated, and reconnecting corrects that.
+            // As in ZooKeeper, close the connection without a response. The session may in fact belong to this server
+            // while the leader's record of its owner is outdated. The client's reconnect corrects that record.
             connection.abandon();
             replies.close(connection);
             done(request);

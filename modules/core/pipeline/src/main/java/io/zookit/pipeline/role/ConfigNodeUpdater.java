@@ -36,9 +36,9 @@ public final class ConfigNodeUpdater {
     }
 
     /**
-     * Records a new membership. If its reconfiguration transaction is still in flight, that transaction updates the
-     * znode, so that no client reads the new value before its watch fires. Otherwise the znode is updated directly,
-     * since no connected client can have a watch in that case.
+     * Records a new membership. If its reconfiguration transaction is still in flight, the znode is left for that
+     * transaction to update, so that no client reads the new value before its watch fires. Otherwise the znode is
+     * updated directly, which is safe because no connected client can have a watch on it in that case.
      */
     public void changed(String members) {
         text = members;

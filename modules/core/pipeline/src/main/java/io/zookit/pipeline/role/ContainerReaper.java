@@ -31,7 +31,7 @@ public final class ContainerReaper implements TimedTask {
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long MICROS_PER_MINUTE = 60_000_000;
-    /** The longest delay that is made up for by deleting faster afterwards. */
+    /** The maximum lag behind the deletion schedule that is made up by deleting faster afterwards. */
     private static final long CATCH_UP_MICROS = 1_000_000;
 
     private final ReplicaState state;

@@ -25,7 +25,10 @@ public final class StateExecutor {
     /** The most consecutive cycles that a thread runs before it returns to its own event loop. */
     private static final int CYCLES_MAX = 16;
 
-    /** The same limit for a thread that must return quickly because others depend on it. */
+    /**
+     * The maximum number of consecutive cycles for a thread that must return quickly because other threads depend on
+     * it.
+     */
     private static final int BRIEF_CYCLES_MAX = 2;
 
     private final AtomicInteger announced = new AtomicInteger();
@@ -52,14 +55,14 @@ public final class StateExecutor {
         }
     }
 
-    /** Like {@link #runInline}, but hands the work to the {@code home} executor after fewer cycles. */
+    /** Like {@link #runInline}, but hands the work to the fallback executor after fewer cycles. */
     public void runInlineBriefly() {
         if (announced.getAndIncrement() == 0) {
             runCycles(BRIEF_CYCLES_MAX);
         }
     }
 
-    /** Announces work and, if there is no state thread, schedules it on the {@code home} executor. */
+    /** Announces work and, if there is no state thread, schedules it on the fallback executor. */
     public void schedule() {
         if (announced.getAndIncrement() == 0) {
             fallback.execute(this::runOnFallback);
@@ -91,7 +94,7 @@ public final class StateExecutor {
                 return;
             }
         }
-        // The counter is still above zero, so no other thread can take over before the home executor continues.
+        // The counter is still above zero, so no other thread can take over before the fallback executor continues.
         fallback.execute(this::runOnFallback);
     }
 }

@@ -83,7 +83,8 @@ public final class ConnectHandler {
     /** Handles a connect request for a new or an existing session. */
     public void connect(ClientConnection connection, ConnectRequest request) {
         if (connection.isClosed()) {
-            // The close was processed while this request waited for credits, so a session would never be detached.
+            // The connection's close was processed while this request waited for credits. A session attached to the
+            // connection now would never be detached.
             return;
         }
         server.statistics().countConnectRequest();

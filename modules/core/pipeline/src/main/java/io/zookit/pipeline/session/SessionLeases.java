@@ -43,10 +43,15 @@ public final class SessionLeases implements TimedTask {
     /** A lease lasts 5/16 of the session timeout: one third, less a margin for clocks that run at different rates. */
     private static final int LEASE_SIXTEENTHS = 5;
 
-    /** Activity is reported within 1/16 of the session timeout, and within this time. */
+    /**
+     * The maximum interval between renewal batches. Activity is reported after 1/16 of the session timeout or after
+     * this interval, whichever is shorter.
+     */
     private static final int BATCH_INTERVAL_MILLIS_MAX = 250;
 
-    /** Keeps a renewal request far below the size limit of quorum packets. */
+    /**
+     * The maximum number of sessions per renewal request, which keeps it far below the size limit of quorum packets.
+     */
     private static final int BATCH_SESSIONS_MAX = 4_096;
 
     private final ServerRole role;
@@ -62,7 +67,10 @@ public final class SessionLeases implements TimedTask {
     /** Whether a request other than a ping waits for a renewal that has not been sent. */
     private boolean urgent;
 
-    /** The leader restarts the session's timeout no earlier than {@code startNanos}. */
+    /**
+     * A requested lease renewal. The renewed lease counts from {@code startNanos}, which is safe because the leader
+     * restarts the session's timeout no earlier than that.
+     */
     private record Renewal(ClientConnection connection, Session<ClientConnection> session, long startNanos) {}
 
     public SessionLeases(ServerContext server, EnsembleConsensus consensus, DeferredRequests deferredRequests) {
@@ -96,7 +104,8 @@ public final class SessionLeases implements TimedTask {
     /**
      * Queues a connection for the next renewal.
      *
-     * @param nowNanos not before the connection's latest request was received. A leader has restarted the session's timeout at this time
+     * @param nowNanos the time of the activity, which must not be earlier than the arrival of the connection's latest
+     *     request. If this server is the leader, it has restarted the session's timeout at this time.
      */
     void active(ClientConnection connection, Session<ClientConnection> session, long nowNanos) {
         connection.activeNanos(nowNanos);
@@ -135,7 +144,8 @@ public final class SessionLeases implements TimedTask {
             ClientConnection next = queued.remove();
             next.awaitsRenewal(false);
             Session<ClientConnection> session = next.session();
-            // A connection that has closed since is reported too: its last request restarts the timeout.
+            // Also report a connection that has closed in the meantime, because its last request must still restart the
+            // session's timeout.
             if (session != null && next.isLatest()) {
                 batch.add(new Renewal(next, session, next.activeNanos()));
             }
@@ -145,7 +155,8 @@ public final class SessionLeases implements TimedTask {
         }
         inFlight.add(batch);
         if (role.leads()) {
-            // The timeouts were restarted when the requests arrived.
+            // The leader restarted its own sessions' timeouts when the requests arrived, so it only needs a quorum to
+            // confirm its leadership.
             consensus.confirmLeases(List.of());
         } else {
             List<TouchedSession> sessions = new ArrayList<>(batch.size());
@@ -157,7 +168,11 @@ public final class SessionLeases implements TimedTask {
         }
     }
 
-    /** Completes the oldest batch. A refused session is closing, or is an upgraded local session that the leader has not seen yet. */
+    /**
+     * Completes the oldest renewal batch and extends its leases. The leader refuses a session that is closing, or an
+     * upgraded local session that it has not seen yet. A refused session that is still open here is queued for another
+     * renewal.
+     */
     public void renewed(List<Long> refused) {
         Set<Long> refusedIds = new HashSet<>(refused);
         for (Renewal renewal : Objects.requireNonNullElse(inFlight.poll(), List.<Renewal>of())) {

@@ -45,8 +45,9 @@ public final class SessionLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(SessionLifecycle.class);
 
     /**
-     * The lateness of an expiry check that indicates a pause of this server. Learners may report session activity only
-     * when the leader polls them, which a paused leader does not do.
+     * If an expiry check runs this much later than scheduled, this server is assumed to have been paused. Sessions at
+     * learners may then only appear idle: learners may report session activity only when the leader polls them, and a
+     * paused leader does not poll.
      */
     private static final int PAUSE_MILLIS = 1_000;
 
@@ -186,7 +187,8 @@ public final class SessionLifecycle {
         }
         replication.created(session);
         if (upgraded != null && session.connection() != null && role.fencesSessions()) {
-            // A local session needs no lease. The next request waits for the first renewal.
+            // The session needed no lease while it was local, but it does now. Revoking makes its next request wait for
+            // the first renewal.
             SessionLeases.revoke(session.connection());
         }
         ClientConnection connection =
@@ -215,7 +217,8 @@ public final class SessionLifecycle {
 
     private void disconnect(@Nullable ClientConnection earlier) {
         if (earlier != null) {
-            // The writes that it has forwarded return from the leader before any write of the next connection.
+            // Track the connection's forwarded writes as orphaned now, because the leader sends back their transactions
+            // before that of any write from the next connection.
             replication.disconnected(earlier);
             earlier.abandon();
             replies.close(earlier);
@@ -228,8 +231,8 @@ public final class SessionLifecycle {
         if (session == null) {
             refuse(connection, request.sessionId());
         } else if (session.isClosing()) {
-            // A paused leader may expire sessions before it detects that it was replaced, and that proposal then never
-            // commits. A session has ended only when its close is committed.
+            // The close is only proposed, and a session has ended only when its close is committed. A paused leader may
+            // propose expiring a session before it detects that it was replaced, and that proposal never commits.
             awaitEnd(connection, session.id());
         } else {
             resume(connection, session, timeoutMillis);
@@ -276,7 +279,10 @@ public final class SessionLifecycle {
                 && (first == null || !connection.hasLeaseAt(first.receivedNanos()));
     }
 
-    /** Keeps a connection in the new role. {@link SessionMoves} shows that no other member keeps one for the same session. */
+    /**
+     * Keeps a connection open in the new role. The protocol described in {@link SessionMoves} guarantees that no other
+     * member keeps a connection for the same session.
+     */
     public void retain(ClientConnection connection) {
         Session<ClientConnection> session = Objects.requireNonNull(connection.session(), "session");
         connection.session(session, role.term());
@@ -325,7 +331,8 @@ public final class SessionLifecycle {
         if (activeConnections.isEmpty()) {
             return;
         }
-        // Read the clock again: the process may have paused in this cycle, and requests may date from that pause.
+        // Read the clock again instead of using the cycle's start time: the process may have paused during this cycle,
+        // and the requests may have arrived during that pause.
         long nowNanos = clock.monotonicNanos();
         for (int i = 0; i < activeConnections.size(); i++) {
             ClientConnection connection = activeConnections.get(i);
@@ -370,7 +377,8 @@ public final class SessionLifecycle {
         ClientConnection client = session == null ? null : session.connection();
         boolean isElsewhere = client == null && role.leads() && !role.isStandalone();
         if (session != null && ((isElsewhere && resumedFromPause) || (client != null && client.isReadingPaused()))) {
-            // Its activity may not have been read yet, either here or from a learner.
+            // Restart the timeout instead of expiring the session: its latest activity may not have been read yet,
+            // either from its paused connection or from a learner.
             expiry.touch(sessionId, session.timeoutMillis(), nowMillis);
         } else if (!localSessions.expired(sessionId) && role.leads()) {
             expired.add(sessionId);
@@ -386,7 +394,8 @@ public final class SessionLifecycle {
             }
             session.markClosing();
             if (session.connection() != null) {
-                // A later response would lead the client to assume that its session is alive.
+                // Stop responding, because any further response would lead the client to assume that its session is
+                // alive.
                 SessionLeases.revoke(session.connection());
             }
             statistics.countSessionExpired();

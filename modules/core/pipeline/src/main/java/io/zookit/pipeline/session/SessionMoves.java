@@ -71,7 +71,8 @@ public final class SessionMoves {
         this.leader = leader;
         this.replies = replies;
         this.serverByte = ids.serverByte();
-        // A move that this server requested before a restart can still be queued at the leader.
+        // Start the counter from the clock so that tokens differ across restarts. A move that this server requested
+        // before a restart can still be queued at the leader.
         this.counter = (int) server.clock().wallMillis();
     }
 
@@ -111,7 +112,8 @@ public final class SessionMoves {
         if (!moved || session == null) {
             sessions.refuse(connection, sessionId);
         } else if (role.leads() && !leader.ownsLocally(sessionId)) {
-            // A later move to a learner has been proposed, and this connection's writes would be ordered after it.
+            // Close the connection, because a later move to a learner has been proposed and this connection's writes
+            // would be ordered after that move.
             replies.close(connection);
         } else {
             session.timeoutMillis(request.timeoutMillis());

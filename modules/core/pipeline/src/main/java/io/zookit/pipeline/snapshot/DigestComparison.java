@@ -43,7 +43,10 @@ public final class DigestComparison {
         differs = false;
     }
 
-    /** Returns whether the last comparison failed, even if the tree had diverged before the first one. */
+    /**
+     * Returns whether the digests differed in the last comparison. This includes a tree that has differed from the
+     * start, which {@link #diverges} does not report.
+     */
     public boolean differs() {
         return differs;
     }

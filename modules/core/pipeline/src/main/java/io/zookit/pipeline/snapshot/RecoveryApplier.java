@@ -73,7 +73,7 @@ final class RecoveryApplier implements AutoCloseable {
         try {
             thread.execute(work);
         } catch (OutOfMemoryError noThread) {
-            // The second thread is only an optimization.
+            // No thread can be created. The second thread is only an optimization, so run the batch on this one.
             work.run();
         }
     }

@@ -9,8 +9,8 @@ final class SnapshotBackpressure {
     static final long DELAY_MILLIS_MAX = 500;
 
     /**
-     * Requests are delayed once this fraction of the limit is used. The rest is for the writes that are already in
-     * flight.
+     * Requests are delayed once the retained heap reaches the limit divided by this number. The rest of the limit is
+     * for the writes that are already in flight.
      */
     private static final int THRESHOLD_DIVISOR = 4;
 

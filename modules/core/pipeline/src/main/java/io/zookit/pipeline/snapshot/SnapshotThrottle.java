@@ -15,17 +15,24 @@ final class SnapshotThrottle {
     static final long CATCH_UP_SLICE_NANOS = 4_000_000;
 
     /**
-     * The ratio of a pause to the preceding slice. Writing the slice's znodes takes about one more slice of CPU time.
+     * The ratio of a pause to the duration of the preceding slice. Writing the slice's znodes takes about as much CPU
+     * time again as the slice itself.
      */
     private static final int REST_PER_SLICE = 30;
 
-    /** The same ratio if the next snapshot is already due. */
+    /** The ratio of a pause to the preceding slice when the next snapshot is already due. */
     private static final int OVERDUE_REST_PER_SLICE = 4;
 
-    /** Limits the pause after a slice during which the whole process was stalled. */
+    /**
+     * The maximum slice duration used to compute a pause. It avoids a very long pause after a slice during which the
+     * whole process was stalled.
+     */
     private static final long SLICE_COUNTED_NANOS_MAX = 1_000_000;
 
-    /** How long the server is considered busy after a request. Longer than a log sync, which all clients may await. */
+    /**
+     * How long the server is considered busy after a request. This is longer than a log sync, because all clients may
+     * be waiting for one sync and send nothing in the meantime.
+     */
     private static final long BUSY_MILLIS = 20;
 
     private long lastWork;

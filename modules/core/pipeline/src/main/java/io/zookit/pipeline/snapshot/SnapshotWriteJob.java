@@ -236,7 +236,7 @@ final class SnapshotWriteJob implements Workers.Job {
      * check, this one can be aborted, which matters because the consensus waits for this worker when the leader is
      * lost.
      *
-     * @return the number of valid snapshots, or 0 if aborted, in which case the next snapshot purges
+     * @return the number of valid snapshots, or 0 if aborted, in which case purging is left to the next snapshot
      */
     private int readKeptOnes() {
         List<Long> newest = storage.snapshots().zxids();

@@ -40,10 +40,13 @@ public final class Snapshots implements AutoCloseable {
     private static final int BYTES_PER_NODE = 80;
     /** The bytes queued for the writer at which the traversal pauses. */
     private static final int BYTES_WAITING_MAX = 2 << 20;
-    /** The limit that applies until {@link #retainedBytesMax} is called. */
+    /** The limit on the heap that a snapshot may retain, until {@link #retainedBytesMax} sets another. */
     private static final long RETAINED_BYTES_DEFAULT = 64 << 20;
 
-    /** Without purging, the replay budget applies only while the disk has room for this many snapshots. */
+    /**
+     * If purging is disabled, snapshots are taken early to meet the {@link ReplayBudget} only while the disk has room
+     * for this many more snapshots.
+     */
     private static final int SPARE_SNAPSHOTS = 5;
 
     private static final long NOT_WANTED = Long.MAX_VALUE;
@@ -92,7 +95,10 @@ public final class Snapshots implements AutoCloseable {
 
     /** The heap that {@link #pendingChunks} retain. */
     private long pendingBytes;
-    /** The part of that which the last slice of the traversal has left. Its znodes are still in the tree. */
+    /**
+     * The value of {@link #pendingBytes} after the last slice of the traversal. These bytes do not count as retained,
+     * because their znodes are still in the tree.
+     */
     private long traversedBytes;
 
     private long retainedBytesMax = RETAINED_BYTES_DEFAULT;
@@ -133,7 +139,10 @@ public final class Snapshots implements AutoCloseable {
         this.budgetNanos = recoveredBudgetNanos();
     }
 
-    /** Returns the budget for the loaded snapshot. Assumes that each replayed change has added to the tree. */
+    /**
+     * Returns the replay budget for the snapshot that recovery loaded. That snapshot's size is estimated from the
+     * current tree, on the assumption that every replayed change added data.
+     */
     private long recoveredBudgetNanos() {
         return ReplayBudget.nanos(
                 (int) Math.max(0, state.tree().nodeCount() - state.tree().changeCount()),
@@ -175,7 +184,10 @@ public final class Snapshots implements AutoCloseable {
         wantedZxid = atLeastZxid;
     }
 
-    /** Sets the heap for the old states of znodes that change before the writer reaches them. Above it, the snapshot is aborted. */
+    /**
+     * Sets the maximum heap for the old states of znodes that change before the writer reaches them. If that limit is
+     * exceeded, the snapshot is aborted.
+     */
     public void retainedBytesMax(long bytes) {
         retainedBytesMax = bytes;
     }
@@ -226,7 +238,10 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Reserves disk space for the znodes not yet captured. The floor covers the few captured but unwritten ones. */
+    /**
+     * Reserves disk space for the znodes not yet captured. The free space floor covers the few znodes that are captured
+     * but not yet written.
+     */
     private void keepRoom() {
         SnapshotWriteJob current = writeJob;
         if (current != null) {
@@ -241,7 +256,10 @@ public final class Snapshots implements AutoCloseable {
                 || (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && hasRoomForEarlySnapshot());
     }
 
-    /** Returns whether a snapshot that only shortens the replay may be written. These must not fill up the disk. */
+    /**
+     * Returns whether there is enough disk space for an early snapshot, whose only purpose is to shorten log replay.
+     * Without purging, such snapshots could fill up the disk.
+     */
     private boolean hasRoomForEarlySnapshot() {
         boolean hasRoom = options.retained() > 0 || diskSpace.bytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
         if (!hasRoom && !warnedOfRoom) {

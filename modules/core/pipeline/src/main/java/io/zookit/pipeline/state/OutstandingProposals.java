@@ -56,7 +56,10 @@ public final class OutstandingProposals {
         return (!paused && proposed.size() + forwarded < requestCreditsMax) || !role.serves();
     }
 
-    /** Withholds or releases the credits for requests. Those for removals stay available. */
+    /**
+     * Stops or resumes granting credits to requests. The credits for expiring sessions and deleting container and TTL
+     * znodes stay available.
+     */
     public void pause(boolean pause) {
         paused = pause;
     }
