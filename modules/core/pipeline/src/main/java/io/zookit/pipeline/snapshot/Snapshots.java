@@ -264,8 +264,9 @@ public final class Snapshots implements AutoCloseable {
         boolean hasRoom = options.retained() > 0 || diskSpace.bytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
         if (!hasRoom && !warnedOfRoom) {
             LOG.warn(
-                    "Taking fewer snapshots because {} has room for less than {} more and purging is disabled. Recovery"
-                            + " after a crash will take longer. Set autopurge.purgeInterval or free disk space",
+                    "Taking fewer snapshots because {} has room for fewer than {} more snapshots and purging is"
+                            + " disabled. Recovery after a crash will take longer. Set autopurge.purgeInterval or free"
+                            + " disk space",
                     storage.location(),
                     SPARE_SNAPSHOTS);
             warnedOfRoom = true;
