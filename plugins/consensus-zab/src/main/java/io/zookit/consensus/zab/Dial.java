@@ -24,7 +24,10 @@ final class Dial {
     /** The maximum number of attempts per dial. */
     private static final int ATTEMPTS_MAX = 32;
 
-    /** The result of an attempt. With neither socket nor failure, it wakes the dialing thread to retry or to stop. */
+    /**
+     * The result of a connection attempt. An outcome with neither a socket nor a failure only wakes the dialing thread,
+     * so that the thread retries or stops.
+     */
     private record Outcome(
             @Nullable Socket socket, @Nullable IOException failure, int target) {
         static final Outcome NEWS = new Outcome(null, null, -1);
@@ -61,7 +64,10 @@ final class Dial {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** Starts a new attempt immediately, because another link shows that the network works. Thread-safe. */
+    /**
+     * Starts a new attempt immediately. Called when another link has connected, which shows that the network works.
+     * Thread-safe.
+     */
     void again() {
         outcomes.offer(Outcome.NEWS);
     }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class ElectionLinks {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLinks.class);
 
-    /** The maximum number of pending handshakes, for incoming and for outgoing connections each. */
+    /** The maximum number of pending handshakes. It applies separately to incoming and outgoing connections. */
     private static final int STRANGERS_MAX = 64;
 
     /** Receives link events on the event loop. */
@@ -166,7 +166,7 @@ final class ElectionLinks {
                 established(serverId, stream);
                 return;
             }
-            // The server with the higher id connects back.
+            // The peer has the higher id, so close this connection. The peer then connects back.
             stream.finish(settings.connectTimeoutMillis());
         } catch (IOException e) {
             LOG.debug("Cannot send the election handshake to server {}: {}", serverId, e.getMessage());

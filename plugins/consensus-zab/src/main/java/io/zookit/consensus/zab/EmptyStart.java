@@ -19,7 +19,7 @@ final class EmptyStart implements MissingData {
     private final Path marker;
 
     /**
-     * Creates the interface.
+     * Creates the handler for missing data.
      *
      * @param directory the data directory
      */

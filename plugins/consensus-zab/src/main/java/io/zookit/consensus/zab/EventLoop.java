@@ -74,7 +74,10 @@ final class EventLoop {
     /** The time at which the next cycle is due without an event, as computed by the last cycle. */
     private volatile long deadlineMillis = Long.MIN_VALUE;
 
-    /** The thread that is in {@link #take}. Not volatile, because a thread only compares it with itself. */
+    /**
+     * The thread that is currently in {@link #take}. Not volatile, because a thread reads this field only to check
+     * whether it is that thread.
+     */
     private @Nullable Thread taker;
 
     private volatile boolean stopped;
@@ -98,7 +101,8 @@ final class EventLoop {
 
     /** Ensures that another thread processes the queued events. */
     void workElsewhere() {
-        // A thread that holds the lock checks the queue again after releasing it.
+        // Wake the dedicated thread only if the lock is free. A lock holder rechecks the queue after releasing the
+        // lock.
         if (isFree()) {
             wake();
         }
@@ -128,9 +132,9 @@ final class EventLoop {
     }
 
     /**
-     * Processes the pipeline's requests on the calling thread, up to the first event of another kind. Such an event may
-     * block on a full log queue, and clients are waiting for this thread. The log thread processes nothing here while
-     * it is in {@link #take}.
+     * Processes queued pipeline requests on the calling thread, and stops at the first event of another kind. Other
+     * events are left to another thread, because they may block on a full log queue while clients wait for the calling
+     * thread. If the caller is the log thread inside {@link #take}, all events are left to another thread.
      */
     void visit() {
         if (taker != Thread.currentThread() && events.peek() instanceof Asked && begin()) {
@@ -142,8 +146,9 @@ final class EventLoop {
     }
 
     /**
-     * Processes an event on the calling thread if no other event is queued, and otherwise queues it. Only the log
-     * thread calls this; it must not run other events, which may block on a full log queue.
+     * Processes an event on the calling thread if no other event is queued, and otherwise queues it. Called only by the
+     * log thread. That thread must not run other events, because they may block on a full log queue, which only the log
+     * thread drains.
      *
      * @param here evaluated with the lock held; whether the calling thread may process the event
      */

@@ -50,7 +50,7 @@ final class LinkOutput {
         /** The packets of one cycle. */
         record Packets(List<QuorumMessage> messages) implements Piece {}
 
-        /** The remaining bytes of a partially written cycle. */
+        /** The part of a cycle's output that the event loop could not write without blocking. */
         record Rest(byte[] bytes, int packets, long dataBytes) implements Piece {}
 
         /** A bulk transfer, written as it is read from the storage. */

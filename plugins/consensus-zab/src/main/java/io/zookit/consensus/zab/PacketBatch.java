@@ -65,7 +65,10 @@ final class PacketBatch {
                 && isNextTransaction(commit.zxid(), earlier.zxid());
     }
 
-    /** Returns whether two zxids are consecutive transactions. Counter 0 is excluded: its ACK is for NEWLEADER. */
+    /**
+     * Returns whether two zxids are consecutive transactions. A zxid with counter 0 does not qualify, because an ACK
+     * with that zxid acknowledges NEWLEADER rather than a transaction.
+     */
     private static boolean isNextTransaction(long zxid, long before) {
         return zxid == before + 1 && Zxid.counter(before) != 0 && Zxid.counter(zxid) != 0;
     }

@@ -41,7 +41,10 @@ final class PeerAddresses {
         return targets(serverId, address -> settings.observerMasterPort());
     }
 
-    /** Lists the addresses of the active and then of the proposed membership, since the server may be at either. */
+    /**
+     * Returns a server's addresses in the active membership, followed by those in the proposed membership. During a
+     * reconfiguration the server may be listening on either.
+     */
     private List<Target> targets(long serverId, ToIntFunction<Member.Address> port) {
         MembershipStatus now = standing.now();
         Membership proposed = now.proposed();

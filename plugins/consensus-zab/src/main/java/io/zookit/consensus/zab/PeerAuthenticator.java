@@ -140,7 +140,8 @@ final class PeerAuthenticator {
         try {
             SSLSocket secure = tls.dialed(socket, places.hosts(serverId));
             secure.setSoTimeout(0);
-            // With TLS 1.3, the peer validates this server's certificate after the handshake has completed here.
+            // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
+            // side, so a rejection appears only at the first read.
             return new PeerStream(
                     socket, secure, new PeerInputBuffer(new Judged(secure.getInputStream(), socket, other)));
         } catch (IOException refused) {

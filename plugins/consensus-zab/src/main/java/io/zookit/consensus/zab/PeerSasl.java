@@ -180,7 +180,10 @@ final class PeerSasl {
         throw new SaslException("authentication did not complete after " + ROUNDS_MAX + " rounds");
     }
 
-    /** Returns whether a principal's host is a member's. A principal without a host is not a server. */
+    /**
+     * Returns whether the host component of a Kerberos principal belongs to an ensemble member. Returns false for a
+     * principal without a host, which cannot be a server.
+     */
     private static boolean isMember(String principal, Collection<String> hosts) {
         String[] parts = principal.split("[/@]", -1);
         return parts.length == 3 && hosts.stream().anyMatch(host -> host.equalsIgnoreCase(parts[1]));

@@ -111,9 +111,9 @@ final class PeerStream implements Closeable {
     }
 
     /**
-     * Closes the connection without losing output. With TLS, the peer may have sent bytes that are still unread, and
-     * closing such a socket would reset the connection and discard what was written. So this first reads until the peer
-     * closes.
+     * Closes the connection without losing output. With TLS, the peer may have sent bytes that are still unread.
+     * Closing a socket with unread bytes resets the connection and discards pending output, so this method first reads
+     * until the peer closes its side.
      *
      * @param patienceMillis the timeout for each read
      */

@@ -70,7 +70,10 @@ final class PeerThreads {
         }
     }
 
-    /** Removes terminated threads. A thread cannot remove itself, or shutdown would miss it while it is still alive. */
+    /**
+     * Removes terminated threads from the set. Threads do not remove themselves, because shutdown could then miss a
+     * thread that is still alive.
+     */
     private static void forgetEnded(Set<Thread> threads) {
         threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED && !thread.isAlive());
     }

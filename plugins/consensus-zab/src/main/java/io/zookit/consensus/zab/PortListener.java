@@ -146,7 +146,8 @@ final class PortListener {
                 socket.setTcpNoDelay(true);
                 accepted.accept(socket);
             } catch (IOException | OutOfMemoryError e) {
-                // The error means that no thread could be started. That is temporary, since other threads terminate.
+                // An OutOfMemoryError here means that no thread could be started. Keep accepting, because the condition
+                // ends when other threads terminate.
                 if (socket != null) {
                     Sockets.close(socket);
                 }

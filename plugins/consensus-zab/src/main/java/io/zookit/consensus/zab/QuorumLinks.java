@@ -327,7 +327,7 @@ final class QuorumLinks {
     /** Closes all links. Called after the event loop has stopped. */
     void close() {
         closed = true;
-        // Close these first, because the learners start an election as soon as they notice.
+        // Close the established links first, so that the learners detect the shutdown and start an election early.
         for (QuorumLink link : links.values()) {
             link.close();
         }

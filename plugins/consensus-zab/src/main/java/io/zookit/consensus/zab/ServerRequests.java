@@ -30,7 +30,10 @@ final class ServerRequests implements Executor {
         }
     }
 
-    /** Ends a pipeline cycle. After the first call, the pipeline is expected to call this for every cycle. */
+    /**
+     * Ends a pipeline cycle and has its queued events processed. Once this method has been called, events wait for the
+     * next call, so the pipeline must call it after every cycle.
+     */
     void roundEnded() {
         reportsRoundEnds = true;
         int events = waiting;

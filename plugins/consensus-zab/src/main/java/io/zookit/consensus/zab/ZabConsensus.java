@@ -102,7 +102,8 @@ final class ZabConsensus implements EnsembleConsensus {
         listeners.listen("election", Member.Address::electionPort, elections::accepted, failed);
         listeners.listen("quorum", Member.Address::quorumPort, quorum::accepted, failed);
         if (settings.observerMasterPort() != 0) {
-            // Members on one host may share the setting, and only one of them can bind the port. The others still vote.
+            // Failure to bind this port is not fatal. Members on one host may share the setting, and those that cannot
+            // bind the port must still vote.
             listeners.listen(
                     "observer master",
                     address -> settings.observerMasterPort(),
@@ -120,8 +121,8 @@ final class ZabConsensus implements EnsembleConsensus {
 
     @Override
     public void logged(long zxid) {
-        // Run the node on the log thread only if no later append is pending, because the node may need capacity in the
-        // log queue.
+        // Run the node on the log thread only if no later append is pending. Otherwise the node could block on a full
+        // log queue, which only the log thread drains.
         loop.take(() -> member.tell(node -> node.appended(zxid)), () -> member.isNewest(zxid));
     }
 

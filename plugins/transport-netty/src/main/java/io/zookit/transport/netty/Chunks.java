@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Chunks {
     /**
-     * Maximum size of a coalesced chunk. Beyond it, copying into a growing buffer costs more than another element in a
-     * gathering write.
+     * Maximum size of a coalesced chunk. Above this size, growing the chunk by copying costs more than passing one more
+     * buffer to a gathering write.
      */
     private static final int CHUNK_BYTES_MAX = 64 * 1024;
 
@@ -86,7 +86,8 @@ final class Chunks {
         ByteBuf only = last;
         if (only != null) {
             last = null;
-            // The next cycle probably sends a similar amount, and a chunk of the right size does not have to grow.
+            // Size the next chunk like this one: the next cycle probably sends a similar amount, so the chunk will not
+            // have to grow.
             expectedBytes = Math.max(CHUNK_BYTES_MIN, Math.min(CHUNK_BYTES_MAX, only.readableBytes()));
         }
         return only;

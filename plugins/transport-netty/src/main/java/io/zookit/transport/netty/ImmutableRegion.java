@@ -136,7 +136,7 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
 
     @Override
     protected void deallocate() {
-        // The array itself is garbage collected.
+        // Only the region count needs updating; the byte array is garbage collected.
         piece.count(-1);
     }
 }

@@ -17,9 +17,12 @@ import java.util.function.LongSupplier;
 final class InboundBufferBudget {
     /** Number of connections that may finish a request while the budget is exhausted. */
     private static final int FINISHING_MAX = 4;
-    /** Time after which such a connection is closed if it has sent nothing. */
+    /** Time after which a connection that was allowed to finish its request is closed if it has sent nothing. */
     private static final long PATIENCE_NANOS = 5_000_000_000L;
-    /** Number of checks that must also have passed, so that a client is not closed because the event loop stalled. */
+    /**
+     * Number of periodic checks without progress that are also required before a connection is closed. This keeps a
+     * stall of the event loop from being mistaken for an idle client.
+     */
     private static final int PATIENCE_LOOKS = 50;
 
     private final long bytesMax;
@@ -51,7 +54,10 @@ final class InboundBufferBudget {
         void giveUp();
     }
 
-    /** The last observed progress of a finishing connection, its time, and the number of checks since then. */
+    /**
+     * The progress of a connection that is finishing a request: its received byte count, the time at which that count
+     * last changed, and the number of checks since then.
+     */
     private record Progress(long receivedBytes, long nanos, int looks) {}
 
     /** Records allocated memory, or released memory if the argument is negative. */

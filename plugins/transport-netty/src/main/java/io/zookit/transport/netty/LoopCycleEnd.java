@@ -151,7 +151,8 @@ final class LoopCycleEnd implements Runnable, Executor {
     private void look() {
         looks = false;
         inputRoom.look(RECEIVE_BYTES);
-        // Reschedule here: if the finishing connections are idle, no further cycle may run.
+        // Schedule the next check here. If the connections that may finish their requests are idle, there may be no
+        // further cycle to schedule it.
         lookSoon();
     }
 

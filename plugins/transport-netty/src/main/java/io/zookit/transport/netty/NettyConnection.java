@@ -109,7 +109,8 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     @Override
     public void resumeReading() {
-        // Always run as a separate task: the caller may be inside received(), whose result would pause reading again.
+        // Always resume in a separate task. The caller may be inside received(), and the return value of that call
+        // could otherwise pause reading again right after it was resumed.
         round.execute(this::resume);
     }
 
@@ -396,7 +397,8 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             countLeft();
         }
         boolean allWritten = outgoing.pendingBytes() == 0;
-        // If nothing was ever sent, nothing can be lost, so a rejected client does not keep a socket open.
+        // If nothing was ever sent, a reset cannot lose any output. Close immediately in that case, so that a rejected
+        // client cannot keep a socket open.
         if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
             cut();
             return;
@@ -426,8 +428,8 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     /**
-     * Aborts the connection unless the peer has made progress. A slow peer thus receives all output, except during
-     * transport shutdown.
+     * Handles the close timeout. Restarts the timeout if more output has been written since it was set, and otherwise
+     * aborts the connection. A slow peer thus receives all output, except during transport shutdown.
      */
     private void cutUnlessTaking(long pendingBefore) {
         if (lingers && outgoing.pendingBytes() < pendingBefore) {

@@ -35,7 +35,10 @@ record NettySettings(
         int firstByteMillis,
         int handshakesMax) {
     private static final long BYTES_MAX = 1L << 30;
-    /** The default budget is a quarter of the heap size, which by default is also the limit for direct memory. */
+    /**
+     * The heap size divided by this number is the default budget for partial requests. The heap size is the basis
+     * because it is also the JVM's default limit for direct memory.
+     */
     private static final int PARTIAL_REQUESTS_SHARE = 4;
 
     private static final String FIRST_BYTE = "ssl.handshakeDetectionTimeoutMillis";

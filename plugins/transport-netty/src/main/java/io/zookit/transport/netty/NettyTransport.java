@@ -233,7 +233,7 @@ final class NettyTransport implements Transport {
 
     private void closeConnections() throws InterruptedException {
         CountDownLatch busy = new CountDownLatch(rounds.size());
-        // The registration task of an accepted channel reaches its event loop before this task.
+        // No accepted channel is missed, because its registration task reaches the event loop before this task.
         rounds.forEach((loop, round) -> loop.execute(() -> round.closeAll(busy::countDown)));
         if (!busy.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS)) {
             LOG.warn("Aborting connections that did not close within {} ms", settings.closeTimeoutMillis());

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The outbound queue of one connection. Sends from the event loop need no lock. Other threads append to a second queue
- * under a lock, and the event loop moves their bytes to the main queue. Order is preserved, because the event loop does
- * so before it appends its own bytes.
+ * under a lock, and the event loop moves their bytes to the main queue. Order is preserved, because the event loop
+ * drains the second queue before it appends its own bytes.
  */
 final class OutboundQueue {
     private final AtomicLong copiedBytes = new AtomicLong();

@@ -208,7 +208,8 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         }
         encryption.execute(() -> {
             try {
-                // The task submits its own continuation to the event loop, which runs before the one below.
+                // Netty's task submits its own continuation to the event loop, so that continuation runs before
+                // wasDone().
                 task.run();
             } finally {
                 here.executor().execute(this::wasDone);

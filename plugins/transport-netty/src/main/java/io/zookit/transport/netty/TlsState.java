@@ -51,7 +51,10 @@ final class TlsState {
         return waits;
     }
 
-    /** Returns whether a call of {@link #write} is in progress. That call continues by itself when a part completes. */
+    /**
+     * Returns whether a call of {@link #write} is in progress. If so, the caller need not call it again when a part has
+     * been written, because the running call continues with the next part.
+     */
     boolean isWriting() {
         return writing;
     }
@@ -104,7 +107,10 @@ final class TlsState {
                 new OutboundQueue.WrittenPromise(context, part.readableBytes(), unchanging, null).addListener(written));
     }
 
-    /** Sends the TLS close notification, which cannot be forged, and then shuts down the socket's output. */
+    /**
+     * Sends the TLS close notification and then shuts down the socket's output. Unlike a TCP close, the notification
+     * cannot be forged, so the client knows that the output is complete.
+     */
     void endOutput(DuplexChannel channel) {
         var unused = handler.closeOutbound().addListener(said -> {
             var unusedEnd = channel.shutdownOutput();

@@ -150,7 +150,8 @@ final class SelectorConnection implements Connection {
 
     @Override
     public void resumeReading() {
-        // Always run as a separate task: the caller may be inside received(), whose result would pause reading again.
+        // Always resume in a separate task. The caller may be inside received(), and the return value of that call
+        // could otherwise pause reading again right after it was resumed.
         loop.execute(() -> {
             stoppedByReceiver = false;
             offerLeft();
@@ -381,7 +382,8 @@ final class SelectorConnection implements Connection {
     private void finish() throws IOException {
         keep(null);
         boolean allWritten = pendingBytes == 0;
-        // If nothing was ever sent, nothing can be lost, so a rejected client does not keep a socket open.
+        // If nothing was ever sent, a reset cannot lose any output. Close immediately in that case, so that a rejected
+        // client cannot keep a socket open.
         if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
             cut();
             return;

@@ -194,7 +194,10 @@ final class SelectorLoop implements Executor {
         keptBytes += moreBytes;
     }
 
-    /** Enforces the budget by closing the connections that retain the most, so that short requests are still served. */
+    /**
+     * Enforces the memory budget for partial requests by closing the connections with the most buffered input, so that
+     * short requests are still served.
+     */
     private void boundKeptBytes() {
         while (keptBytes > settings.partialRequestBytes()) {
             SelectorConnection largest =
