@@ -148,8 +148,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     /**
-     * Returns whether a snapshot received from a leader lies between the last logged epoch and the epoch of this zxid.
-     * The zxids alone do not reveal such a gap.
+     * Returns whether a snapshot received from a leader lies between the last logged transaction and this zxid of a
+     * later epoch. The log then has a gap that the zxids alone do not reveal.
      */
     private boolean isAfterSnapshot(long zxid) {
         if (Zxid.epoch(zxid) == Zxid.epoch(lastAppended)) {

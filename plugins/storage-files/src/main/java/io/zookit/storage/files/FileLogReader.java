@@ -59,7 +59,8 @@ final class FileLogReader implements LogReader {
             LogCursor.Step step = entries.next(limit);
             LogFile successor = null;
             if (step != LogCursor.Step.ENTRY) {
-                // The order matters: a successor becomes visible only after the last entry of its predecessor.
+                // Look up the next file before reading the end offset of this one. The next file becomes visible only
+                // after the last entry of this file, so no entry can be missed.
                 successor = successorOf(Objects.requireNonNull(current));
                 limit = limit();
                 step = entries.next(limit);
@@ -110,7 +111,10 @@ final class FileLogReader implements LogReader {
         }
     }
 
-    /** Returns the exclusive end offset for reads. A file whose end is unknown is never appended to. */
+    /**
+     * Returns the exclusive end offset for reads. If the end of the entries is unknown, the file length is used,
+     * because such a file is never appended to.
+     */
     private long limit() {
         LogFile read = Objects.requireNonNull(current);
         return read.endIsKnown() ? read.end() : length;

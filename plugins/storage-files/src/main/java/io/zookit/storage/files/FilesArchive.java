@@ -69,7 +69,8 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
             position = cursor.offset();
             LogCursor.Step step = cursor.next(length());
             if (step == LogCursor.Step.BAD) {
-                // Apache ZooKeeper leaves a torn last entry in place. This throws if the entry is corrupt instead.
+                // Apache ZooKeeper leaves a torn last entry in place, so tolerate one. LogEnd.of throws if the invalid
+                // bytes are corruption rather than a torn write.
                 LogEnd.of(file, path, cursor, cursor.problem());
             }
             return step == LogCursor.Step.ENTRY;

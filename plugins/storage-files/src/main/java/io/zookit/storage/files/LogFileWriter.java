@@ -33,8 +33,8 @@ final class LogFileWriter implements AutoCloseable {
 
     /**
      * Creates a file with its first entries. The file gets its final name only after these entries are synced, so a
-     * named file is never empty. This sync ignores the options, so that a power failure can lose at most the end of the
-     * newest file.
+     * named file is never empty. This sync runs even if fsync is disabled, so that a power failure can lose at most the
+     * end of the newest file.
      *
      * @param entries the serialized entries, from position to limit
      */
@@ -70,7 +70,8 @@ final class LogFileWriter implements AutoCloseable {
      */
     void add(ByteBuffer entries, long lastZxid) throws IOException {
         if (options.force()) {
-            // Record that all earlier data is synced. The field becomes durable together with the new entries.
+            // Record in the header that all earlier data is synced. The next fsync makes both this field and the new
+            // entries durable.
             file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
         }
         write(entries);

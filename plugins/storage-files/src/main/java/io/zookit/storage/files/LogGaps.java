@@ -18,7 +18,10 @@ import java.util.List;
  * files are consecutive.
  */
 final class LogGaps {
-    /** No older file is scanned after this many bytes. A server that is further behind should get a snapshot. */
+    /**
+     * The search stops opening older files after it has scanned this many bytes. A learner that is further behind
+     * should receive a snapshot instead of the log.
+     */
     private static final long LOOK_BACK_BYTES = 256L << 20;
 
     private final DiskCalls disk;

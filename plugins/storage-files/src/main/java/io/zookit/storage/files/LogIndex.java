@@ -9,7 +9,10 @@ import java.util.Arrays;
 final class LogIndex {
     /** Minimum distance between two indexed positions. */
     private static final long STEP_BYTES = 1 << 20;
-    /** After this many steps the distance grows with the offset, which keeps the index of a huge file small. */
+    /**
+     * The maximum number of evenly spaced positions. Beyond them, the distance between positions grows with the offset,
+     * which keeps the index of a huge file small.
+     */
     private static final int EVEN_STEPS = 1 << 12;
 
     private static final Place BEGINNING = new Place(Long.MIN_VALUE, LogFormat.HEADER_BYTES);
@@ -42,7 +45,7 @@ final class LogIndex {
         size++;
     }
 
-    /** Returns the last indexed position that precedes every entry with a greater zxid. */
+    /** Returns the last indexed position that precedes every entry with a zxid greater than the given one. */
     synchronized Place placeFor(long afterZxid) {
         int found = Arrays.binarySearch(zxids, 0, size, afterZxid);
         int floor = found >= 0 ? found : -found - 2;

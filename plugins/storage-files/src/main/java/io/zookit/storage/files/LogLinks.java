@@ -17,7 +17,10 @@ final class LogLinks {
     static final String NAME = "logLinks";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogLinks.class);
-    /** A link takes at most 36 bytes, and a value is limited to 64 KiB. The oldest links are dropped. */
+    /**
+     * The maximum number of links; the oldest ones are dropped. All links are stored in one value of at most 64 KiB,
+     * and each takes at most 36 bytes.
+     */
     private static final int LINKS_MAX = 1_000;
 
     private static final int HEX = 16;

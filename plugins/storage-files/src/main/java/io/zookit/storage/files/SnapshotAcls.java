@@ -15,7 +15,10 @@ import java.util.List;
  * snapshots also contain unused ACLs, which it drops at startup. Not thread-safe.
  */
 final class SnapshotAcls {
-    /** With more ACLs than this, every snapshot is likely to have new ones, so remembering them does not help. */
+    /**
+     * The maximum number of ACLs carried over to the next snapshot. With more ACLs than this, every snapshot is likely
+     * to contain new ones and must be rewritten anyway.
+     */
     private static final int REMEMBERED_MAX = 10_000;
 
     private final SnapshotAclTable numbers = new SnapshotAclTable();

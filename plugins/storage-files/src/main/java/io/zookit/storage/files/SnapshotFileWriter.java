@@ -174,7 +174,10 @@ final class SnapshotFileWriter implements SnapshotWriter {
         }
     }
 
-    /** Returns the number of bytes that precede the znodes in the first file. */
+    /**
+     * Returns the number of bytes that precede the znodes in the first temporary file, which was written with the
+     * expected ACLs.
+     */
     private int firstHeadBytes() throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         SnapshotEncoder again = new SnapshotEncoder(head);

@@ -82,14 +82,18 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         return FileNames.list(disk, directory, FileNames.SNAPSHOT);
     }
 
-    /** Returns the files of one zxid. The first takes precedence; an uncompressed file sorts first. */
+    /**
+     * Returns the snapshot files with the given zxid, which differ only in compression. The first one in the list is
+     * used; an uncompressed file sorts first.
+     */
     private List<FileNames.Numbered> files(long zxid) {
         return files().stream().filter(file -> file.zxid() == zxid).toList();
     }
 
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
-        // Replace the file that takes precedence, to avoid two snapshots with the same zxid.
+        // If a snapshot with this zxid exists, overwrite it under its current name instead of adding a second file with
+        // another compression suffix.
         List<FileNames.Numbered> before = files(zxid);
         String name = before.isEmpty()
                 ? FileNames.of(FileNames.SNAPSHOT, zxid) + packing

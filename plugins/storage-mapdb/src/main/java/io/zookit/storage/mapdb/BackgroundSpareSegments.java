@@ -35,8 +35,8 @@ final class BackgroundSpareSegments implements SpareSegments {
     private static final int PAUSES_PER_STEP = 3;
 
     /**
-     * Delay after a failed attempt. The log requests a file on every write, and an immediate retry would fail the same
-     * way.
+     * Delay after a failed preallocation. The log requests a spare file on every write, and an immediate retry would
+     * fail the same way.
      */
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -90,7 +90,8 @@ final class BackgroundSpareSegments implements SpareSegments {
                     ? null
                     : SpareFile.filled(disk, directory, NAME, bytes, this::stopsAfterPause);
         } catch (StorageException e) {
-            // The log continues without a spare file. If the disk is full, its own write fails and stops it.
+            // The log continues without a spare file. If the disk is full, the log's next write fails and stops the
+            // log.
             LOGGER.warn("Cannot preallocate a log file: {}", e.getMessage());
         }
         deliver(made);
@@ -106,8 +107,8 @@ final class BackgroundSpareSegments implements SpareSegments {
     }
 
     /**
-     * Pauses between two fill steps and returns whether to stop. The pause leaves the disk to the log, whose fsyncs
-     * would otherwise each wait for a whole step.
+     * Pauses between two zero-fill steps and returns whether to stop filling. The pause frees the disk for the
+     * transaction log; without it, every fsync of the log would wait for a whole step.
      */
     private boolean stopsAfterPause() {
         long stepMillis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - stepBeganNanos);

@@ -13,8 +13,8 @@ final class LogSegment {
     /**
      * Creates the view of a segment file.
      *
-     * @param readableEnd an upper bound for the end of the durable frames; in a segment that was never scanned, zeros
-     *     may precede it
+     * @param readableEnd an upper bound for the end of the durable frames; if the segment was never scanned, the frames
+     *     may end earlier and be followed by zeros
      */
     LogSegment(Path path, SegmentHeader header, long readableEnd) {
         this.path = path;

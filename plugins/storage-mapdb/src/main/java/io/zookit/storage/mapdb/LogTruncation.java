@@ -48,7 +48,7 @@ final class LogTruncation {
     LogSegment rewrite(LogSegment segment, long lastZxid) {
         DiskVolume source = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
         try {
-            // The retained frames never need more space than the original, but the sealing frame is additional.
+            // The retained frames fit into the size of the original. Add room for the empty frame that seals the copy.
             SpareFile spare = spares.take(segment.readableEnd() + FrameLayout.HEADER_BYTES);
             DiskVolume target = spare.volume();
             try {

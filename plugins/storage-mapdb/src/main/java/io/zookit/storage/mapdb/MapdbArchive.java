@@ -97,7 +97,10 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
             return true;
         }
 
-        /** The server may truncate the file during the read. */
+        /**
+         * Advances to the next frame. If the read fails because a running server has truncated the file, retries with
+         * the new length.
+         */
         private FrameCursor.Step nextFrame() {
             try {
                 return cursor.next(length);

@@ -18,7 +18,7 @@ import org.mapdb.SortedTableMap;
  * its pages as an eight-byte number.
  */
 final class MapdbSortedTables implements SortedTables {
-    /** A node of the largest keys and values must fit into a page. */
+    /** The page size. A page must be able to hold a table node whose keys and values all have the maximum size. */
     private static final int PAGE_BYTES = 128 * 1024;
 
     private static final int NODE_ENTRIES = 16;
@@ -27,7 +27,10 @@ final class MapdbSortedTables implements SortedTables {
 
     private final DiskCalls disk;
 
-    /** An instance serves one query, which opens each table several times. */
+    /**
+     * The files whose checksum has been verified. An instance serves one query, which opens each table several times
+     * but needs to verify it only once.
+     */
     private final Set<Verified> verified = ConcurrentHashMap.newKeySet();
 
     MapdbSortedTables(DiskCalls disk) {

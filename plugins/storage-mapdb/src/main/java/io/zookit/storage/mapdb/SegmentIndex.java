@@ -7,7 +7,7 @@ import java.util.Arrays;
  * segment from the start. Thread-safe.
  */
 final class SegmentIndex {
-    // One entry per read window of a cursor.
+    // The minimum distance between indexed frames. It equals the size of a cursor's read window.
     private static final long STEP_BYTES = 64 * 1024;
 
     private long[] zxids = new long[16];
@@ -29,7 +29,10 @@ final class SegmentIndex {
         size++;
     }
 
-    /** Returns the offset of a frame at or before the one that contains the first record with a greater zxid. */
+    /**
+     * Returns the offset at which to start reading in order to find the first record after the given zxid. The frame at
+     * that offset contains the record or precedes it.
+     */
     synchronized long startFor(long afterZxid) {
         int found = Arrays.binarySearch(zxids, 0, size, afterZxid);
         int floor = found >= 0 ? found : -found - 2;

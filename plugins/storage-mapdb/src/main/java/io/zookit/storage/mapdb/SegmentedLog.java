@@ -124,8 +124,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public long unbrokenFrom() {
-        // If the record after the snapshot gap was never logged, its entry may have overwritten that of an older gap.
-        // Only the last record is then known to be contiguous history.
+        // The end of a snapshot gap is stored before the record that follows the gap. If that record was never logged,
+        // the stored zxid exceeds lastZxid and may have replaced the end of an older gap. The log is then known to be
+        // contiguous only from its last record.
         return Math.max(afterShownGap(), Math.min(snapshotGap.end(), lastZxid));
     }
 
@@ -258,8 +259,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     }
 
     /**
-     * Requests preallocation of the next segment in time. If the current segment was not preallocated, also requests an
-     * early roll.
+     * Requests preallocation of the next segment once the current one is half full or a roll is pending. If the current
+     * segment was not preallocated, also requests an early roll.
      */
     private void lookAhead() {
         SegmentTail current = tail;
@@ -274,8 +275,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void roll() {
-        // Only a hint: the first frame that finds a preallocated file starts a new segment, so no write waits for the
-        // roll. A fast-growing log preallocates nothing, but its segments fill up within seconds anyway.
+        // The roll is deferred so that no write waits for it: a new segment starts with the first frame written after a
+        // preallocated file is ready. A fast-growing log preallocates nothing, but its segments fill up within seconds
+        // anyway.
         rollWanted = tail != null;
         lookAhead();
     }

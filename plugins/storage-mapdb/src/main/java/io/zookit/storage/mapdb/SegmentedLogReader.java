@@ -96,7 +96,8 @@ final class SegmentedLogReader implements LogReader {
     /** Returns the cursor positioned at the next frame, or {@code null} if there is none yet. */
     private @Nullable FrameCursor nextFrame(FrameCursor frames) {
         LogSegment current = java.util.Objects.requireNonNull(segment);
-        // The order matters: a successor becomes visible only after the last frame of its predecessor.
+        // Look up the next segment before reading the end offset of this one. The next segment becomes visible only
+        // after the last frame of this segment, so no frame can be missed.
         LogSegment successor = successorOf(current);
         long limit = current.readableEnd();
         switch (frames.next(limit)) {

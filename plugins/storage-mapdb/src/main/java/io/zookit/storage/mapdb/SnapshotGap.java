@@ -37,7 +37,10 @@ final class SnapshotGap {
         return end;
     }
 
-    /** Returns whether such a gap precedes the next record and, if so, records it durably. */
+    /**
+     * Returns whether a snapshot from the leader left a gap between the previous record and the record with the given
+     * zxid. If so, durably stores that zxid as the end of the gap.
+     */
     boolean isBefore(long zxid, long previous) {
         if (Zxid.epoch(zxid) == Zxid.epoch(previous)) {
             return false;

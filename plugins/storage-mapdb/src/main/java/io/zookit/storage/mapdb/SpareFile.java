@@ -103,8 +103,8 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
     }
 
     /**
-     * Opens the spare file of a previous run. The file first gets a temporary name, so after a crash the next startup
-     * deletes it, because it may no longer contain only zeros.
+     * Opens the spare file of a previous run. The file is first renamed to a temporary name, so that the next startup
+     * deletes it if this run crashes. After a crash, the file might no longer contain only zeros.
      *
      * @return the file, or {@code null} if there is none of this length
      * @throws StorageException if the file cannot be opened or deleted

@@ -17,7 +17,7 @@ final class MemoryLog implements TransactionLog {
 
     private final List<Entry> entries = new ArrayList<>();
     private int syncedCount;
-    // The newest purged zxid. Truncating after it is allowed and empties the log.
+    // The newest purged zxid. The log can still be truncated to this zxid, which leaves it empty.
     private long purgedZxid;
 
     @Override
