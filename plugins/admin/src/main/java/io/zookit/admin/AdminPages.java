@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * 200.
  */
 final class AdminPages {
-    /** The pages that {@code /} redirects to, if a plugin provides them. */
+    /** The path of the web console. A request for {@code /} is redirected there if a plugin provides the console. */
     static final String CONSOLE = "/console";
 
     private static final int OK = 200;
@@ -99,7 +99,10 @@ final class AdminPages {
         return health.answer(request).orElseGet(() -> command(request));
     }
 
-    /** Returns whether a plugin provides the console, and the command list does not take its path. */
+    /**
+     * Returns whether the console is available: a plugin provides it, and the command list is not configured at the
+     * same path.
+     */
     boolean hasConsole() {
         return !list.equals(CONSOLE)
                 && server.pages().stream().anyMatch(pages -> pages.path().equals(CONSOLE));
@@ -167,7 +170,10 @@ final class AdminPages {
         }
     }
 
-    /** Resolves an alias. Apache ZooKeeper's response has the primary name even if the request used an alias. */
+    /**
+     * Returns the primary name of a command, given its name or an alias. As in Apache ZooKeeper, a response contains
+     * the primary name even if the request used an alias.
+     */
     private String fullName(String asked) {
         return server.commands().stream()
                 .filter(command -> command.aliases().contains(asked))

@@ -49,8 +49,8 @@ final class AdminServer implements ManagementPlugin {
     }
 
     /**
-     * Returns whether the port is bound to loopback. The first requests can arrive before the port has published its
-     * address; it then counts as local, which applies the stricter host check.
+     * Returns whether the port is bound to loopback. The first requests can arrive before the bound address is known.
+     * The method then returns true, so that the stricter {@code Host} header check applies.
      */
     private boolean isLocal() {
         InetSocketAddress address = port.address();

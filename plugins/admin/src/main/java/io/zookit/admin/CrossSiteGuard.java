@@ -64,21 +64,25 @@ final class CrossSiteGuard {
         return embedded || (local && !hasKnownHost(request));
     }
 
-    /** Returns whether a request may change state: it is not from a browser, or the user typed it or followed a link on this port. */
+    /**
+     * Returns whether a request may change state. It may if it comes from a non-browser client, if the user typed the
+     * URL, or if the user followed a link on a page that this port serves.
+     */
     boolean mayChangeState(HttpRequest request) {
         Optional<String> site = request.header("sec-fetch-site");
         if (site.isPresent()) {
             return hasKnownHost(request)
                     && (site.get().equals("same-origin") || site.get().equals("none"));
         }
-        // Browsers send fetch metadata only to localhost and over TLS. Elsewhere a page can suppress its referrer, so
-        // one is required.
+        // Browsers send Sec-Fetch-* headers only to localhost and over TLS. Without those headers, require a referrer
+        // from this port. A missing referrer is rejected, because a page of another site can suppress its referrer.
         return !isBrowser(request) || (hasKnownHost(request) && hasOwnReferrer(request));
     }
 
     /**
-     * Returns whether a request comes from a browser. PowerShell's user agent also starts with Mozilla, but it sends no
-     * Accept-Language header. A page can remove neither header without a CORS preflight.
+     * Returns whether a request comes from a browser. A Mozilla user agent is not sufficient, because PowerShell sends
+     * one too; the Accept-Language header, which PowerShell omits, must also be present. A web page cannot remove
+     * either header without a CORS preflight.
      */
     private static boolean isBrowser(HttpRequest request) {
         return request.header("origin").isPresent()

@@ -15,7 +15,10 @@ final class ForwardedFor {
 
     private ForwardedFor() {}
 
-    /** Returns the client with the header's first address, or empty if that is not an IP address. Without the header, returns the direct peer. */
+    /**
+     * Returns the client, using the first address in {@code X-Forwarded-For} as its remote address. Returns the direct
+     * peer if the header is absent, and empty if the first entry is not an IP address.
+     */
     static Optional<PeerFacts> client(HttpRequest request) {
         PeerFacts peer = request.client();
         Optional<String> header = request.header("x-forwarded-for");

@@ -38,11 +38,14 @@ final class StateCommands {
     private static final Command SHED = new Command("shed_connections", List.of("shed"));
 
     /**
-     * The scheme is not named "Digest": ZooKeeper's digest scheme is unrelated to HTTP's, and clients would attempt the
-     * wrong one.
+     * The {@code WWW-Authenticate} challenge. Its scheme is not named "Digest", because clients would then attempt HTTP
+     * Digest authentication, which is unrelated to ZooKeeper's digest scheme.
      */
     static final String CHALLENGE = "ZooKeeper realm=\"admin\"";
-    /** One path, value or ACL of an upload may take this fraction of the heap. A corrupt length cannot allocate more. */
+    /**
+     * The heap size divided by this number is the maximum size of one path, value or ACL in an uploaded snapshot. The
+     * limit keeps a corrupt length field from causing a larger allocation.
+     */
     private static final int VALUE_HEAP_DIVISOR = 16;
 
     private static final Pattern SHED_BODY =

@@ -13,11 +13,12 @@ final class AtomicDeletion {
     private AtomicDeletion() {}
 
     /**
-     * Tries to delete a subtree. Returns false, with nothing deleted, if the server does not announce the operation, if the subtree exceeds a limit,
-     * or if an ACL denies the operation, which needs more permissions than separate deletes do.
+     * Tries to delete a subtree. Returns false, with nothing deleted, if the server does not announce the operation,
+     * the subtree exceeds a limit, or an ACL denies the operation. Separate deletes may then still succeed, since they
+     * need fewer permissions.
      *
-     * @param version the expected data version of the top
-     * @param znodesMax the most znodes to delete, including the top
+     * @param version the expected data version of the subtree's root
+     * @param znodesMax the maximum number of znodes to delete, including the subtree's root
      * @throws RefusedException for any other error
      */
     static boolean attempt(Znodes znodes, String top, int version, int znodesMax) {
@@ -35,21 +36,27 @@ final class AtomicDeletion {
         return true;
     }
 
-    /** The flags are read each time, because they are withdrawn when a member without the plugin joins. */
+    /**
+     * Returns whether the server's feature flags announce recursive remove. The result is not cached, because the
+     * server withdraws the flags when a member without the plugin joins the ensemble.
+     */
     private static boolean isAnnounced(Znodes znodes) {
         Answer response = znodes.attempt(ZnodeRequest.read(OpCode.GET_DATA, FLAGS_PATH));
         if (response.error() != ErrorCode.OK.code()) {
             return false;
         }
         byte[] flags = response.body().readBuffer();
-        // A znode that a user has created at this path has a czxid.
+        // The server's virtual znode has czxid 0. Ignore a real znode that a user has created at this path.
         return response.body().readStat().czxid() == 0
                 && flags != null
                 && flags.length > 0
                 && (flags[0] & REMOVE_RECURSIVE_MASK) != 0;
     }
 
-    /** Returns the error of the operation that aborted a multi, or 0. The results of a successful check and remove have no body. */
+    /**
+     * Returns the error code of the operation that aborted a multi, or 0 if the multi succeeded. The parser relies on
+     * the fact that successful check and remove results consist of a header only.
+     */
     private static int firstError(JuteReader results) {
         while (true) {
             int type = results.readInt();

@@ -10,7 +10,11 @@ final class BulkPermit {
 
     private final Semaphore permit = new Semaphore(1, true);
 
-    /** @throws RefusedException if other requests hold the permit for too long */
+    /**
+     * Runs a request while holding the permit.
+     *
+     * @throws RefusedException if other requests hold the permit for too long
+     */
     <T> T run(Supplier<T> request) {
         try {
             if (!permit.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {

@@ -61,7 +61,10 @@ final class ChartSamples {
         this.clock = clock;
     }
 
-    /** Adds a sample. An empty list, from a server that is starting or does not respond, leaves a gap. */
+    /**
+     * Adds a sample. The metric list is empty if the server is starting or does not respond; the charts then show a
+     * gap.
+     */
     synchronized void add(List<Metric> metrics, long heapBytes) {
         Map<String, Double> current = new HashMap<>(Map.of(HEAP, (double) heapBytes));
         for (Metric metric : metrics) {
@@ -94,7 +97,7 @@ final class ChartSamples {
         };
     }
 
-    /** Returns NaN if the counter has been reset. */
+    /** Returns the increase of a counter since the previous sample, or NaN if the counter has been reset. */
     private double increase(String name, Map<String, Double> current) {
         double increase = current.getOrDefault(name, Double.NaN) - previous.getOrDefault(name, Double.NaN);
         return increase < 0 ? Double.NaN : increase;

@@ -27,15 +27,15 @@ final class ChildPages {
     private final Map<Key, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** The key includes the visitor, because visitors have different permissions. */
+    /** The cache key. It includes the visitor, because visitors have different permissions. */
     private record Key(WebSession visitor, String path) {}
 
     /** A list of children, sorted. */
     private static final class Names {
         private final String[] all;
         /**
-         * A number that identifies the content of this list. A list that is too long to cache is reloaded every time,
-         * so only its length is used.
+         * A fingerprint of this list, normally the hash code of the names. A list that is too long to cache is reloaded
+         * for every page, so its length is used instead of a hash code.
          */
         private final int number;
 

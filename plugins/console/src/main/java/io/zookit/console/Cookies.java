@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class Cookies {
     private Cookies() {}
 
-    /** The name includes the port, because cookies are not scoped by port and a host may run several servers. */
+    /**
+     * Returns the cookie name. It includes the port, because cookies are not scoped by port and a host may run several
+     * servers.
+     */
     private static String name(PageRequest request) {
         return "zookit-console-" + request.client().localAddress().getPort();
     }

@@ -19,7 +19,8 @@ final class LiveStats {
     private LiveStats() {}
 
     /**
-     * Returns the server's zxid and, unless that is unchanged, a stat for each path; {@code null} stands for a missing or unreadable znode.
+     * Returns the server's last zxid and a stat for each path, with {@code null} for a missing or unreadable znode. The
+     * stats are omitted if the zxid has not changed since the previous response.
      *
      * @param since the zxid of the previous response for the same paths, or empty
      */

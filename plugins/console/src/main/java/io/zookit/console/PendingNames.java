@@ -17,9 +17,9 @@ final class PendingNames {
     private long bytes;
 
     /**
-     * Siblings share the string of their parent's path.
+     * A stack entry. The path is split into parent and name, so that siblings share one string for the parent's path.
      *
-     * @param name empty for the parent itself
+     * @param name the child's name, or empty if {@code parent} is the entry's complete path
      * @param bytes the memory that is released with this entry
      */
     private record Name(String parent, String name, int bytes) {
@@ -50,7 +50,10 @@ final class PendingNames {
         }
     }
 
-    /** Returns the next paths without removing them: at least one, and otherwise within the given count and the size of a page. */
+    /**
+     * Returns up to the given number of paths from the top of the stack, without removing them. Stops early once their
+     * total length reaches {@link ResponseLimits#PAGE_CHARS}, but always includes the first path.
+     */
     List<String> peek(int count) {
         List<String> paths = new ArrayList<>();
         long chars = 0;

@@ -139,8 +139,8 @@ final class QueryHandler {
         facts.put("mzxid", Zxid.text(stat.mzxid()));
         facts.put("pzxid", Zxid.text(stat.pzxid()));
         facts.put("owner", EphemeralOwner.isSession(stat.ephemeralOwner()) ? Zxid.text(stat.ephemeralOwner()) : null);
-        // The version comes from the same response as the entries, so that an edit cannot overwrite an ACL that was not
-        // displayed.
+        // Take the ACL version from the same response as the ACL entries, so that an edit cannot overwrite an ACL that
+        // the user has not seen.
         JuteReader acl = znodes.execute(ZnodeRequest.read(OpCode.GET_ACL, path));
         facts.put("acl", acl.readAcls().stream().map(SubtreeFormat::formatAcl).toList());
         facts.put("aversion", acl.readStat().aversion());

@@ -2,11 +2,14 @@ package io.zookit.console;
 
 /** The limits that keep the memory of a console request independent of the size of the tree. */
 final class ResponseLimits {
-    /** The characters of names and paths in one response. */
+    /** The maximum total length of the names and paths in one response. */
     static final int PAGE_CHARS = 1 << 20;
-    /** The characters of one name or path in a list that exceeds {@link #PAGE_CHARS}. */
+    /** The length to which each name or path is truncated in a list that exceeds {@link #PAGE_CHARS}. */
     static final int NAME_CHARS = 2_048;
-    /** The limit for the server responses of one batch, for all cached lists of children, and for all paused searches. */
+    /**
+     * The memory limit that applies separately to the server responses of one batch, to all cached child lists, and to
+     * all paused searches.
+     */
     static final long BUFFER_BYTES = Math.max(2 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private ResponseLimits() {}

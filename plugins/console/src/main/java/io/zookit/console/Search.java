@@ -39,7 +39,10 @@ final class Search implements Traversal {
     /** The bytes of the lists in {@link #levels}. Read without the lock. */
     private final AtomicLong heldBytes = new AtomicLong();
 
-    /** A znode as a link to its parent. The start of the search has no parent, and its whole path as its name. */
+    /**
+     * A znode, stored as its name and a reference to its parent. The root of the search has no parent, and its name is
+     * its full path.
+     */
     private record Link(@Nullable Link parent, String name) {
         String path() {
             Deque<String> names = new ArrayDeque<>();

@@ -26,7 +26,10 @@ final class SearchQuery {
         return value.toLowerCase(Locale.ROOT).contains(text);
     }
 
-    /** Backtracks only to the last star, so that no pattern takes exponential time. */
+    /**
+     * Returns whether a name or path matches the wildcard pattern. The matcher backtracks only to the last {@code *},
+     * so that no pattern takes exponential time.
+     */
     private boolean matches(String called) {
         int at = 0;
         int next = 0;

@@ -29,7 +29,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     private static final int PASSWORD_BYTES = 16;
     private static final int LENGTH_BYTES = 4;
     private static final int SMALL_BYTES = 64;
-    /** Responses up to this size, which includes errors and stats, need no budget. */
+    /** Responses up to this size, such as errors and stats, do not count against a request's memory budget. */
     private static final int SMALL_FRAME_BYTES = 128;
     /** The pseudo-xid of the connect response, which has no header. */
     private static final int GREETING = 0;
@@ -102,7 +102,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     /**
      * Sends a request. The future fails with a {@link ServerBusyException} if the session ends first.
      *
-     * @param budget the bytes that responses may still take; several requests can share it
+     * @param budget the remaining memory for responses, in bytes; several requests can share one budget
      */
     synchronized CompletableFuture<Answer> ask(OpCode operation, byte[] body, AtomicLong budget) {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;

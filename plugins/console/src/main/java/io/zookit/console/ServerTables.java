@@ -105,7 +105,7 @@ final class ServerTables {
             Map<String, @Nullable Object> member = new LinkedHashMap<>();
             ((Map<?, ?>) each).forEach((name, value) -> member.put(String.valueOf(name), value));
             members.add(member);
-            // The leader keeps the last measurements of a member that has gone.
+            // Add metrics only for serving members, because the leader retains stale metrics of disconnected ones.
             if (member.get("id") instanceof Number id && "serving".equals(member.get("state"))) {
                 followers.put(id.longValue(), member);
             }

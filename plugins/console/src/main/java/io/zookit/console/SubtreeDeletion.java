@@ -16,7 +16,10 @@ import java.util.Map;
 final class SubtreeDeletion {
     private static final int BATCH = 256;
     private static final int STEP_ZNODES = 4_096;
-    /** Each step lists the children again. Deleting a fixed share of them keeps the total time linear. */
+    /**
+     * The number of listed children divided by this value is added to a step's deletion budget. Every step has to list
+     * the children again, so deleting a fixed fraction rather than a fixed number keeps the total time linear.
+     */
     private static final int STEP_SHARE = 8;
 
     private final Znodes znodes;
@@ -31,7 +34,7 @@ final class SubtreeDeletion {
     /**
      * Deletes some znodes of a subtree, children first.
      *
-     * @param version the expected data version of the top
+     * @param version the expected data version of the subtree's root
      * @param confirmed the number of znodes that the user agreed to delete; nothing is deleted if there are more
      * @return the number of znodes deleted, and whether the subtree is gone
      */
@@ -39,7 +42,8 @@ final class SubtreeDeletion {
         if (top.equals(ZnodePath.ROOT) || Znodes.isSystem(top)) {
             throw new RefusedException(RefusedException.BAD_REQUEST, top + " cannot be deleted recursively");
         }
-        // The server checks the permission and the version of the top before it reports that there are children.
+        // Try a plain delete of the subtree's root first. The server checks the permission and the version before it
+        // returns NOT_EMPTY, so that error shows that both checks passed.
         ZnodeRequest delete = ZnodeRequest.delete(top, version);
         Answer attempt = znodes.attempt(delete);
         if (attempt.error() != ErrorCode.NOT_EMPTY.code()) {
@@ -50,7 +54,7 @@ final class SubtreeDeletion {
         if (AtomicDeletion.attempt(znodes, top, version, confirmed)) {
             return Map.of("deleted", count, "done", true);
         }
-        // The attempt also fails if the subtree has just outgrown the confirmed size.
+        // The atomic deletion may have failed because the subtree grew beyond the confirmed size, so check again.
         confirmedSize(znodes, top, confirmed);
         return new SubtreeDeletion(znodes).run(top);
     }
@@ -75,10 +79,14 @@ final class SubtreeDeletion {
         return Map.of("deleted", deleted, "done", pending.isEmpty());
     }
 
-    /** Tries to delete the next znodes, and queues the children of those that have any. Returns the number of attempts. */
+    /**
+     * Tries to delete the next batch of znodes. For a znode that is not empty, queues its children instead. Returns the
+     * number of delete requests sent.
+     */
     private int deleteBatch() {
         List<String> paths = pending.peek(BATCH);
-        // A znode follows its descendants on the stack, and would fail while they have children themselves.
+        // Limit the batch to siblings. Their ancestors come next on the stack, and deleting an ancestor would fail if
+        // any of the siblings still has children.
         String parent = ZnodePath.parent(paths.get(0));
         paths = paths.stream()
                 .takeWhile(path -> ZnodePath.parent(path).equals(parent))
@@ -100,8 +108,8 @@ final class SubtreeDeletion {
         }
         long bytesMax = pending.bytes() + ResponseLimits.BUFFER_BYTES / 4;
         for (int i = 0; i < parents.size(); i++) {
-            // The last one is on top of the stack, so expanding it guarantees progress. The others can be retried
-            // later.
+            // Always queue the children of the last non-empty znode: they end up on top of the stack, which guarantees
+            // progress. If memory is short, the other non-empty znodes are requeued without their children.
             if (i == parents.size() - 1 || pending.bytes() < bytesMax) {
                 expand(parents.get(i));
             } else {

@@ -58,8 +58,9 @@ final class SubtreeExport implements Traversal {
     }
 
     /**
-     * Reads the next znodes together. The descendants of a znode precede its siblings, so the batch is discarded after the first znode with
-     * children. The batch size therefore grows only along runs of leaves.
+     * Reads the next znodes in one batch and exports them. The export is depth-first, so when a znode has children, the
+     * remaining responses of the batch are discarded and requested again later. To limit this waste, the batch size
+     * grows only while all znodes of a batch are leaf nodes.
      *
      * @return the number of znodes visited
      */
@@ -80,7 +81,7 @@ final class SubtreeExport implements Traversal {
         return visited;
     }
 
-    /** Appends the line of a znode, and returns whether it has queued children. */
+    /** Appends the export line for a znode and queues its children. Returns whether any children were queued. */
     private boolean export(String path, Answer value, Answer acl, StringBuilder text) {
         boolean missing = value.error() == ErrorCode.NO_NODE.code() || acl.error() == ErrorCode.NO_NODE.code();
         if (!path.equals(top) && (missing || path.equals(ZnodePath.ZOOKEEPER))) {

@@ -61,8 +61,9 @@ final class SubtreeImport {
     /**
      * Parses and validates a part.
      *
-     * @param top the path that the top of the exported subtree gets
-     * @param withAcl whether to apply the ACLs of the file; otherwise new znodes are open and existing ones keep their ACL
+     * @param top the destination path for the root of the exported subtree
+     * @param withAcl whether to apply the ACLs of the file; otherwise new znodes are open and existing ones keep their
+     *     ACL
      * @param firstLine the number, in the whole file, of the line after the header
      */
     SubtreeImport(Znodes znodes, String top, boolean withAcl, String part, int firstLine) {
@@ -92,7 +93,8 @@ final class SubtreeImport {
         } catch (IllegalArgumentException invalid) {
             throw invalidLine(number, String.valueOf(invalid.getMessage()));
         }
-        // Each path repeats the target, which can be long.
+        // Limit the total length of the resulting paths, because each starts with the destination path, which can be
+        // long.
         pathChars += top.length() + entry.place().length();
         if (pathChars > PART_BYTES_MAX) {
             throw new RefusedException(
@@ -123,7 +125,10 @@ final class SubtreeImport {
         return top.equals(ZnodePath.ROOT) ? place : top + place;
     }
 
-    /** Runs a step. All but {@link Step#COUNTERS} return how many znodes were missing in the tree, different, and identical. */
+    /**
+     * Runs a step. Every step except {@link Step#COUNTERS} returns three counts: the znodes that are missing from the
+     * tree, those that differ from the file, and those that are identical.
+     */
     Map<String, Object> run(Step step) {
         if (step == Step.COUNTERS) {
             return raiseCounters();
@@ -140,7 +145,10 @@ final class SubtreeImport {
         return Map.of("missing", missing, "different", different, "identical", entries.size() - missing - different);
     }
 
-    /** Counts the differences of a batch, and returns the requests that remove them. */
+    /**
+     * Compares a batch of entries with the tree, counts the differences, and returns the write requests that make the
+     * tree match the file.
+     */
     private List<ZnodeRequest> plan(List<Entry> batch, boolean replace) {
         List<String> paths = batch.stream().map(entry -> path(entry.place())).toList();
         Iterator<Answer> values = znodes.askAll(OpCode.GET_DATA, paths).iterator();
@@ -170,7 +178,8 @@ final class SubtreeImport {
     }
 
     /**
-     * Raises each sequence counter to its exported value, and above the numbers of the imported children.
+     * Raises each znode's sequence counter so that it is at least the exported value and exceeds the sequence numbers
+     * of the imported children.
      *
      * @return the number of counters that the server refused to raise, in the field {@code refused}
      */

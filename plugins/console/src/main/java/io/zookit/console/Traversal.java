@@ -4,7 +4,10 @@ import java.util.Map;
 
 /** A traversal of the tree that advances by a bounded amount for each HTTP request. Implementations are thread-safe. */
 interface Traversal {
-    /** Advances, and returns the fields of the response. The field {@code done} is true in the last one. */
+    /**
+     * Advances the traversal and returns the fields of the response. The field {@code done} is true in the last
+     * response.
+     */
     Map<String, Object> next();
 
     /** Returns the approximate memory that is held between requests. Does not block. */

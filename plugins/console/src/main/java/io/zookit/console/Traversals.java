@@ -37,7 +37,10 @@ final class Traversals {
         return begun;
     }
 
-    /** Returns the next response of a traversal. One that fails is discarded, because it may have skipped znodes. */
+    /**
+     * Continues a traversal and returns its next response. A traversal that fails is discarded, because it may have
+     * skipped znodes.
+     */
     Map<String, Object> resume(WebSession visitor, int id) {
         Running running = find(visitor, id);
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -87,7 +87,10 @@ final class UpdateHandler {
         return json(Map.of("version", stat.version()));
     }
 
-    /** The body has one entry on each line, and the version is that of the ACL. */
+    /**
+     * Replaces the ACL of a znode. The request body has one ACL entry per line, and the version parameter is the
+     * expected ACL version.
+     */
     private static PageAnswer setAcl(Znodes znodes, PageRequest request) {
         String path = QueryHandler.path(request.parameters());
         int version = version(request.parameters());

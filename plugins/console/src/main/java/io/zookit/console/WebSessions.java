@@ -156,7 +156,7 @@ final class WebSessions implements AutoCloseable {
     private static boolean isGuest(PageRequest request) {
         return request.client().remoteAddress().getAddress().isLoopbackAddress()
                 && OWN_NAME.matcher(request.headers().getOrDefault("host", "")).matches()
-                // A local proxy forwards requests from remote clients.
+                // A request forwarded by a local proxy also arrives from loopback, but its client may be remote.
                 && !request.headers().containsKey("x-forwarded-for")
                 && !request.headers().containsKey("forwarded");
     }

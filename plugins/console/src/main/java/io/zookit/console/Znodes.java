@@ -62,7 +62,10 @@ final class Znodes implements AutoCloseable {
         return path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(ZnodePath.ZOOKEEPER + "/");
     }
 
-    /** Returns whether the server has hidden the password hash of an ACL entry. Storing such an entry would lock its user out. */
+    /**
+     * Returns whether the server has masked the password hash of an ACL entry. Writing a masked entry back would lock
+     * out the user that it refers to.
+     */
     static boolean isMasked(Acl entry) {
         return entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x");
     }
@@ -82,7 +85,7 @@ final class Znodes implements AutoCloseable {
         return new Value(bytes == null ? new byte[0] : bytes, body.readStat());
     }
 
-    /** Returns the number of znodes in a subtree, including its top. */
+    /** Returns the number of znodes in a subtree, including the subtree's root. */
     int subtreeSize(String path) {
         return 1
                 + execute(ZnodeRequest.read(OpCode.GET_ALL_CHILDREN_NUMBER, path))
@@ -119,8 +122,8 @@ final class Znodes implements AutoCloseable {
     }
 
     /**
-     * Pipelines one read for each path, and returns the responses in order. Responses beyond the budget of the batch are discarded, and are
-     * requested again one at a time during the iteration.
+     * Pipelines one read for each path, and returns the responses in order. A response that exceeds the batch's memory
+     * budget is discarded, and is requested again individually when the iteration reaches it.
      */
     Iterable<Answer> askAll(OpCode operation, List<String> paths) {
         AtomicLong budget = new AtomicLong(ResponseLimits.BUFFER_BYTES);
@@ -150,7 +153,10 @@ final class Znodes implements AutoCloseable {
         return current;
     }
 
-    /** Like {@link #check(Answer, String)}, but names the parent where its existence or its ACL is the cause. */
+    /**
+     * Like {@link #check(Answer, String)}, but reports the parent's path if the error is caused by a missing parent or
+     * the parent's ACL.
+     */
     static JuteReader check(Answer answer, ZnodeRequest request) {
         boolean parent = request.operation() == OpCode.CREATE
                 ? isAbsent(answer)

@@ -86,7 +86,7 @@ final class BeanTree {
     /**
      * Adds the beans of the data tree and the connections.
      *
-     * @param level the index of the next key in the object names
+     * @param level the number N of the next {@code nameN} key in the object names
      */
     private void serving(Map<String, Bean> beans, String above, int level) {
         beans.put(

@@ -82,7 +82,10 @@ final class EnsembleScheme implements AuthScheme {
             return new AuthStep.Identities(List.of());
         }
 
-        /** Returns true, because another server in the connect string may belong to the expected ensemble. */
+        /**
+         * Returns true so that a denied client tries another server in its connect string, which may belong to the
+         * expected ensemble.
+         */
         @Override
         public boolean sendsElsewhere() {
             return true;

@@ -102,10 +102,14 @@ final class NameRules {
         }
     }
 
-    /** Validates a replacement now, because a reference to a missing group would otherwise fail only at login. */
+    /**
+     * Validates the replacement string of a rule at parse time. A reference to a missing capturing group would
+     * otherwise fail only when a client logs in.
+     */
     private static void tryChange(Pattern from, String to) {
         try {
-            // The empty alternative always matches, and the pattern still defines all groups.
+            // Prefix an empty alternative, so that the pattern matches the empty string and the replacement is
+            // evaluated. The capturing groups stay the same.
             var unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
         } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
             throw new IllegalArgumentException(

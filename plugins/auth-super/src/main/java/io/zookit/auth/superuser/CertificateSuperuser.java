@@ -9,7 +9,10 @@ import javax.security.auth.x500.X500Principal;
 /** Grants superuser rights to clients with the configured {@code x509} identity. */
 final class CertificateSuperuser implements IdentityGrant {
     private static final String PROVED_BY = "x509";
-    /** Text without whitespace or an equals sign is an alternative name; anything else is parsed as a subject. */
+    /**
+     * Matches a subject alternative name: text without whitespace or an equals sign. Any other text is parsed as a
+     * certificate subject.
+     */
     private static final Pattern ALTERNATIVE_NAME = Pattern.compile("[^\\s=]+");
 
     private final Id superuser;

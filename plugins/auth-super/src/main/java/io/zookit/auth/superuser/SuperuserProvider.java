@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * is no superuser unless one is configured.
  */
 public final class SuperuserProvider implements IdentityGrantProvider {
-    /** Length of MD5, the shortest digest in use. A password that happens to be valid Base64 is rarely this long. */
+    /**
+     * The minimum length of a password hash, which is the length of MD5, the shortest digest in use. It helps to detect
+     * a plaintext password that happens to be valid Base64, because passwords are rarely this long.
+     */
     private static final int HASH_BYTES_MIN = 16;
 
     private static final Setting SUPER_DIGEST = new Setting(
@@ -99,7 +102,8 @@ public final class SuperuserProvider implements IdentityGrantProvider {
             return identities -> List.of();
         }
         if (!isDigestId(superDigest)) {
-            // Probably a plaintext password instead of its hash. It would never match and is exposed in the file.
+            // The value is probably a plaintext password instead of its hash. Reject it: no client could ever match it,
+            // and it exposes the password in the configuration file.
             throw settings.invalid(
                     SUPER_DIGEST.name(),
                     "expected user:hash, where hash is the Base64 digest of user:password, as in an ACL");

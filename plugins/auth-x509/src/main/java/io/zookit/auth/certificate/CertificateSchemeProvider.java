@@ -60,7 +60,7 @@ public final class CertificateSchemeProvider implements AuthSchemeProvider {
     }
 
     private static AlternativeName alternativeName(Settings settings) {
-        // The type is required (its default is out of range), because no name could match without it.
+        // No alternative name can match without a type. The default is out of range, which makes the setting mandatory.
         int kind = (int) settings.number(MATCH_TYPE.name(), 0, AlternativeName.KIND_MAX);
         Pattern match = pattern(settings, MATCH_REGEX);
         Pattern extract = pattern(settings, EXTRACT_REGEX);

@@ -26,13 +26,16 @@ final class TokenScheme implements AuthScheme, Lifecycle {
         this.clock = clock;
     }
 
-    /** A missing file fails server startup instead of the first login. */
+    /** Reads the file once, so that a missing file fails server startup instead of the first login. */
     @Override
     public void start() throws IOException {
         Files.readAllLines(file);
     }
 
-    /** Nothing stays open between logins. A scheme with threads stops and joins them here. */
+    /**
+     * Does nothing, because no resource stays open between logins. A scheme with threads would stop them here and wait
+     * for them to exit.
+     */
     @Override
     public void close() {}
 
@@ -64,8 +67,8 @@ final class TokenScheme implements AuthScheme, Lifecycle {
         }
         List<TokenLine> current =
                 found.stream().filter(line -> !hasPassed(line.end())).toList();
-        // Client libraries resend an expired token after each reconnect, before the fresh one. A denial would end the
-        // session, so the token is accepted but grants no identity.
+        // After each reconnect, client libraries resend an expired token before they send the fresh one. Denying the
+        // expired token would end the session, so it is accepted but grants no identity.
         List<String> users = current.stream().map(TokenLine::user).distinct().toList();
         Instant end =
                 current.stream().map(TokenLine::end).min(Instant::compareTo).orElse(Instant.MAX);

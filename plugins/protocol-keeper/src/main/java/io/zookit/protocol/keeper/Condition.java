@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * be sent as a separate read request or as a precondition in a multi.
  *
  * @param version the data version, or -1 for any
- * @param expected the stat, in which -1 matches any value; {@code null} if the znode must not exist with that version
+ * @param expected the expected stat, in which a field of -1 matches any value; {@code null} to check that no znode with
+ *     the given version exists
  */
 record Condition(String path, int version, @Nullable Stat expected) implements ExtendedRead, ExtendedWrite {
 

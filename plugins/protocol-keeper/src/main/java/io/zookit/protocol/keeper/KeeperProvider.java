@@ -26,7 +26,10 @@ public final class KeeperProvider implements ProtocolExtensionProvider {
 
     private static final String FLAGS_PATH = "/keeper/feature_flags";
 
-    /** Feature flags 0 to 11, starting at the highest bit. The numbers above 12 differ between versions of ClickHouse. */
+    /**
+     * The bit mask that announces feature flags 0 to 11; flag 0 is the highest bit. Flags above 12 are not announced,
+     * because their numbers differ between versions of ClickHouse.
+     */
     private static final int FLAGS = 0xFFF0;
 
     private static final int FLAG_CREATE_TTL = 0x0008;

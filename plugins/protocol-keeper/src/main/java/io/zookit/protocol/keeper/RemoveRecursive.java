@@ -14,10 +14,15 @@ import java.util.Objects;
 /** Deletes a subtree atomically, children before their parents (opcode 503). A subtree that is too large fails with NotEmpty (-111). */
 record RemoveRecursive(String path, long limit) implements ExtendedWrite {
 
-    /** The server's own limit. With the default maximum size of a transaction, that size is reached first. */
+    /**
+     * The maximum number of znodes to delete, regardless of the limit in the request. With default settings, a subtree
+     * exceeds the maximum transaction size before it reaches this number.
+     */
     private static final int ZNODES_MAX = 100_000;
 
-    /** The limit for the characters of all paths, which keeps the traversal within the work limit of a request. */
+    /**
+     * The maximum total length of the paths in the subtree. It keeps the traversal within the work limit of a request.
+     */
     private static final int CHARACTERS_MAX = 8 << 20;
 
     static RemoveRecursive decode(RequestReader request) {

@@ -32,7 +32,9 @@ record TryRemove(String path, int version) implements ExtendedWrite {
                 : ErrorCode.OK;
     }
 
-    /** Checks the path, and the permission on the parent if that exists. */
+    /**
+     * Validates the path and, if the parent znode exists, checks that the client has DELETE permission on the parent.
+     */
     static ErrorCode mayRemove(WriteView tree, String path) {
         if (ZnodePath.problem(path) != null || ZnodePath.isReserved(path)) {
             return ErrorCode.BAD_ARGUMENTS;

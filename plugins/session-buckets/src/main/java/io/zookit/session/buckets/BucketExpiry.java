@@ -19,7 +19,7 @@ final class BucketExpiry implements SessionExpiry {
     private final int intervalMillis;
     private final LongTable<TrackedSession> sessions = new LongTable<>();
     private final LongTable<Bucket> buckets = new LongTable<>();
-    /** All buckets, earliest deadline first. An empty bucket is removed only when it reaches the head. */
+    /** All buckets, earliest deadline first. An empty bucket is removed only when it reaches the head of this queue. */
     private final PriorityQueue<Bucket> order = new PriorityQueue<>();
 
     /**

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class GraphiteExporter implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(GraphiteExporter.class);
     private static final int CONNECT_MILLIS = 2_000;
-    /** The server stops waiting for an exporter that takes more than five seconds to close. */
+    /** How long close() waits for the sender thread. The server itself waits at most five seconds for close(). */
     private static final long END_MILLIS = 4_000;
 
     private final Place place;
@@ -80,7 +80,8 @@ final class GraphiteExporter implements MetricsExporter {
         }
         try (Socket socket = new Socket()) {
             open.add(socket);
-            // Checked after the socket is published: either this sees the stop, or close() sees the socket.
+            // Check for shutdown only after adding the socket to the list. Then either this thread sees the shutdown,
+            // or close() finds the socket and closes it.
             if (ended.getCount() > 0) {
                 socket.connect(new InetSocketAddress(place.host(), place.port()), CONNECT_MILLIS);
                 socket.getOutputStream().write(lines.getBytes(StandardCharsets.UTF_8));
@@ -90,7 +91,7 @@ final class GraphiteExporter implements MetricsExporter {
         }
     }
 
-    /** Log only once until a report succeeds again, to avoid flooding the log. */
+    /** Logs a failure. To avoid flooding the log, further failures are not logged until a report has succeeded. */
     private void tell(Exception failure) {
         if (!fails && ended.getCount() > 0) {
             fails = true;

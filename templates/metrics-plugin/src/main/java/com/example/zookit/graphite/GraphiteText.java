@@ -17,7 +17,7 @@ record GraphiteText(String prefix) {
         StringBuilder text = new StringBuilder();
         for (Metric metric : metrics) {
             for (Sample sample : metric.samples()) {
-                // A quantile without samples.
+                // Skip NaN, which is the value of a quantile without observations.
                 if (!Double.isNaN(sample.value())) {
                     add(text, sample, wallMillis / 1000);
                 }
@@ -35,7 +35,8 @@ record GraphiteText(String prefix) {
     }
 
     /**
-     * A value may be any text, such as a znode path; spaces, semicolons and line breaks are delimiters in this format.
+     * Replaces unsafe characters with underscores. A value may be any text, such as a znode path, but spaces,
+     * semicolons and line breaks are delimiters in this format.
      */
     private static String word(String value) {
         String word = value.replaceAll("[^A-Za-z0-9_./:-]", "_");

@@ -33,8 +33,9 @@ class Folder {
         try {
             Files.createDirectories(path);
             force(path.toAbsolutePath().getParent());
-            // A process loses its file lock when it closes any channel of that file, so a second storage in this
-            // process must not open it. The claim prevents that: Java rejects a second claim in the same process.
+            // A process loses its lock on a file when it closes any channel of that file, so a second storage in this
+            // process must never open "lock". Locking "lock.claim" first ensures that: Java rejects a second lock on it
+            // from the same process.
             lock("lock.claim", true);
             lock("lock", false);
             for (Path file : files("", UNFINISHED)) {
@@ -148,7 +149,7 @@ class Folder {
         }
     }
 
-    /** A name in a directory is durable only when the directory itself was forced. */
+    /** Syncs a directory. The creation, renaming or deletion of a file is durable only after this step. */
     static void force(Path directory) throws IOException {
         if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             // Windows cannot open a directory. NTFS logs directory changes itself.

@@ -45,7 +45,7 @@ final class JournalLog implements TransactionLog {
                     repairs.add(path + ": the last " + cut + " bytes were not complete and are cut off");
                 }
                 if (file.entries().isEmpty()) {
-                    // The file's first batch was never completed: the next batch starts a new file.
+                    // The file's first batch was never completed, so delete the file. The next batch starts a new one.
                     drop(files.lastEntry());
                 }
             } catch (IOException e) {
@@ -108,7 +108,10 @@ final class JournalLog implements TransactionLog {
         written = true;
     }
 
-    /** Marks the end of the log, so that corruption in the last batch is detected like in any other. */
+    /**
+     * Appends an empty batch on a clean shutdown. Recovery can then distinguish corruption of the preceding batch from
+     * an incomplete write.
+     */
     synchronized void end() {
         if (written && !broken && !files.isEmpty()) {
             writing("end", () -> files.lastEntry().getValue().append(folder, List.of()));
@@ -152,7 +155,7 @@ final class JournalLog implements TransactionLog {
                             + ": it has no such record; it goes from " + firstZxid() + " to " + lastZxid(),
                     null);
         }
-        // Newest first, so that a crash leaves a shorter log without a gap.
+        // Delete the newest file first, so that a crash leaves a shorter log without a gap.
         writing("cut", () -> {
             while (!files.isEmpty() && files.lastKey() > zxid) {
                 drop(files.lastEntry());

@@ -49,7 +49,7 @@ final class JournalSnapshots implements SnapshotStore {
             throw new StorageException("there is no snapshot " + file, null);
         }
         try {
-            // Two passes, so that a corrupt file is never parsed.
+            // Verify the checksum in a separate first pass, so that a corrupt file is never parsed.
             if (!SnapshotFileReader.isSound(file)) {
                 throw new CorruptStorageException(
                         file + " is damaged: take it away, and the server starts from the one before and its log");

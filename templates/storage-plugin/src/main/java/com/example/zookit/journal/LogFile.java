@@ -30,8 +30,8 @@ final class LogFile {
     }
 
     /**
-     * Reads all batches. An incomplete batch that no complete batch follows was never acknowledged, because
-     * each batch is forced before the next one begins.
+     * Reads all batches and truncates an incomplete batch at the end of the file. Such a batch was never acknowledged.
+     * An invalid batch that is followed by a valid one is corrupt, because each batch is synced before the next begins.
      *
      * @param newest whether this file may end in the middle of a batch
      * @return the number of bytes truncated
