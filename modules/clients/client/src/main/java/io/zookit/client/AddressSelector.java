@@ -29,7 +29,7 @@ final class AddressSelector {
         /**
          * Starts to connect, and returns whether the connection was established immediately.
          *
-         * @throws IOException also for an IPv6 address in an IPv4-only process
+         * @throws IOException if the attempt fails, or if the address is IPv6 and the process supports only IPv4
          */
         boolean connect(SocketChannel channel) throws IOException {
             try {
@@ -85,7 +85,9 @@ final class AddressSelector {
         return left.isEmpty() && turn == 0;
     }
 
-    /** Estimates the number of addresses from the most recent lookup. */
+    /**
+     * Estimates the total number of addresses: those found by the most recent lookup, plus one for each other server.
+     */
     int count() {
         return servers.size() - 1 + lastFound;
     }

@@ -51,7 +51,10 @@ final class Call<T> {
     @Nullable
     WatchRegistration watching;
 
-    /** Set if the watcher was removed before the watch was registered. */
+    /**
+     * Set if the application removed this request's watcher before the response arrived. The watcher is then not
+     * registered.
+     */
     @Nullable
     WatcherRemoval watcherRemoval;
 
@@ -61,10 +64,15 @@ final class Call<T> {
     /** Whether the request is meaningful only on the current connection, and so is never resent. */
     boolean forThisConnection;
 
-    /** The {@link KeeperFeatures} without which the request is not sent, but fails with {@code UNIMPLEMENTED}. */
+    /**
+     * The {@link KeeperFeatures} flags that this request requires. If the server has not announced them, the request
+     * fails with {@code UNIMPLEMENTED} without being sent.
+     */
     int requiredFeatures = KeeperFeatures.NONE;
 
-    /** Whether the request reads the feature flags. An error response then means that the server has none. */
+    /**
+     * Whether the request reads the feature flags. An error response to it means that the server has no feature flags.
+     */
     boolean readsFeatures;
 
     /**

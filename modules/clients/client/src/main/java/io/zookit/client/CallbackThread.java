@@ -61,7 +61,8 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     /**
      * Submits the collected callbacks to the thread.
      *
-     * @param bytes the total size of the responses and events behind them, even if they took several reads
+     * @param bytes the total size of the responses and events that produced these callbacks, including bytes received
+     *     in earlier socket reads
      */
     void dispatch(int bytes) {
         List<Runnable> steps = takeGathered();

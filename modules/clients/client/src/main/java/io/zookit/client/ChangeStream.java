@@ -60,8 +60,9 @@ public final class ChangeStream implements AutoCloseable {
     /** All changes up to this zxid have been delivered. */
     private volatile long deliveredUpTo;
     /**
-     * The newest transaction from which changes were delivered. Those changes are kept too, because a connection may be
-     * lost in the middle of a transaction's events.
+     * The zxid of the newest transaction from which changes were delivered. The changes themselves are kept in
+     * {@code newest}, so that they are not delivered twice if the connection is lost in the middle of that
+     * transaction's events.
      */
     private long newestZxid = WatchEvent.NO_ZXID;
 
@@ -274,7 +275,10 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    /** Sets the watch again after the application has removed it, possibly unaware that the stream uses it. */
+    /**
+     * Sets the stream's watch again after the application has removed it. The application may have removed all watches
+     * on the path without knowing that the stream uses one.
+     */
     void removed() {
         if (phase != Phase.DISCONNECTED && phase != Phase.ENDED) {
             comparison.lost();
@@ -292,7 +296,10 @@ public final class ChangeStream implements AutoCloseable {
         notifyListener(change);
     }
 
-    /** Skips changes of the last transaction that were delivered before the connection was lost. */
+    /**
+     * Delivers a change found by the tree comparison, unless the same change was already delivered before the
+     * connection was lost.
+     */
     private void deliverDifference(WatchEvent change) {
         if (!toldBefore.remove(change)) {
             notifyListener(change);
@@ -342,7 +349,7 @@ public final class ChangeStream implements AutoCloseable {
     private void refused(ClientException failure) {
         switch (failure.code()) {
             case CONNECTION_LOSS, SESSION_EXPIRED, AUTH_FAILED -> {
-                // The stream is notified of the connection loss or the end of the session next.
+                // Nothing to do: the stream is notified separately of the connection loss or the end of the session.
             }
             case NOT_READ_ONLY -> {
                 // A server without a quorum rejects the sync. The stream resumes on the next connection.

@@ -20,7 +20,10 @@ final class ChildDataReader {
 
     private final Client client;
     private final String parent;
-    /** Each batch is recorded after all its responses have arrived and before the next one is sent, so these need no lock. */
+    /**
+     * The results so far. The collections need no lock, because each batch is recorded after all its responses have
+     * arrived and before the next batch is sent.
+     */
     private final Map<String, Data> children = new HashMap<>();
 
     private final Set<String> unreadable = new HashSet<>();
@@ -40,7 +43,7 @@ final class ChildDataReader {
     }
 
     private CompletableFuture<Boolean> readBatches(Iterator<String> names) {
-        // Each response is mapped to the step that records it.
+        // Each future yields a task that records its response. The tasks run when the whole batch is complete.
         List<CompletableFuture<Runnable>> batch = new ArrayList<>();
         int characters = 0;
         while (names.hasNext() && batch.size() < BATCH_REQUESTS_MAX && characters < BATCH_CHARACTERS_MAX) {

@@ -294,7 +294,10 @@ public final class Client implements AutoCloseable {
         return removeRecursive(path, body, true);
     }
 
-    /** The flags are read each time, because they are withdrawn when a member that cannot execute the write joins the ensemble. */
+    /**
+     * Sends a recursive remove if the server supports it. The feature flags are read before every attempt, because the
+     * server stops announcing the feature when a member that does not support it joins the ensemble.
+     */
     private CompletableFuture<String> removeRecursive(String path, byte[] body, boolean mayRetry) {
         return readFeatures(path).thenCompose(flags -> {
             if ((flags & KeeperFeatures.REMOVE_RECURSIVE) == 0) {
@@ -304,7 +307,8 @@ public final class Client implements AutoCloseable {
             Call<String> call = call(OpCode.DELETE, path, body, response -> path);
             call.number = KeeperProtocol.REMOVE_RECURSIVE;
             call.requiredFeatures = KeeperFeatures.REMOVE_RECURSIVE;
-            // After a reconnect the request is not sent until the flags of the new connection have been read.
+            // A reconnect discards the feature flags, so the request may fail with UNIMPLEMENTED without being sent. In
+            // that case, read the flags of the new connection and retry once.
             return send(call)
                     .exceptionallyCompose(failure -> mayRetry && ClientException.is(failure, ErrorCode.UNIMPLEMENTED)
                             ? removeRecursive(path, body, false)
@@ -378,7 +382,8 @@ public final class Client implements AutoCloseable {
             Call<T> call = call(OpCode.GET_CHILDREN2, path, body, decoder);
             call.number = KeeperProtocol.LIST_WITH_STAT_AND_DATA;
             call.requiredFeatures = KeeperFeatures.LIST_WITH_STAT_AND_DATA;
-            // An error that is not specific to this operation recurs in the standard requests, which then report it.
+            // On any error except NO_NODE, return empty so that the caller falls back to standard requests. If the
+            // error is not specific to this operation, those requests report it.
             return send(call)
                     .thenApply(Optional::of)
                     .exceptionallyCompose(failure -> ClientException.is(failure, ErrorCode.NO_NODE)

@@ -10,7 +10,10 @@ public final class ClientException extends RuntimeException {
     private final ErrorCode code;
     private final String path;
     private final boolean mayHaveHappened;
-    /** Whether this is a read that was not resent only because a later write of the session may already have been executed. */
+    /**
+     * Whether the failed request is a read that would have been resent, except that a later write of the session may
+     * already have been executed.
+     */
     private final boolean overtaken;
 
     ClientException(ErrorCode code, String path, boolean mayHaveHappened, String message) {
@@ -55,7 +58,7 @@ public final class ClientException extends RuntimeException {
         return copy;
     }
 
-    /** Returns whether the failure of a future has a given code. */
+    /** Returns whether a future's failure is a {@code ClientException} with the given code. */
     static boolean is(Throwable failure, ErrorCode code) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof ClientException known && known.code == code;

@@ -328,7 +328,8 @@ final class ClientSession {
     private void handleConnectResponse(JuteReader frame, long now) {
         int granted = sessionCredentials.read(frame);
         if (granted == 0) {
-            // The response to the close request may have been lost with the previous connection.
+            // The session no longer exists. If the client was closing it, report CLOSED: the close request may have
+            // succeeded, and its response may have been lost with the previous connection.
             end(closeDeadline == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
             return;
         }

@@ -34,7 +34,7 @@ final class Heartbeats {
         roundTripsLeft = 0;
     }
 
-    /** Whether requests have to wait for the end of a probe. */
+    /** Returns whether a check that the connection is still open is in progress. Requests must wait until it ends. */
     boolean isProbing() {
         return roundTripsLeft > 0;
     }

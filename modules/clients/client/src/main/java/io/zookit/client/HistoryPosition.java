@@ -14,8 +14,8 @@ final class HistoryPosition {
     /** The highest zxid received. */
     private long seen;
     /**
-     * All events up to this zxid have arrived. A response advances it to the response's zxid. An event advances it only
-     * to the preceding zxid.
+     * All events up to this zxid have arrived. A response advances this field to the response's zxid. An event advances
+     * it only to the zxid before the event's, because more events of the same transaction may follow.
      */
     private long settled;
     /** The value that {@code settled} takes once all watches are restored. */
@@ -23,7 +23,7 @@ final class HistoryPosition {
     /** The number of outstanding {@code setWatches} requests. */
     private int unsettled;
 
-    /** Returns the highest zxid received. The client must not use a server that is behind it. */
+    /** Returns the highest zxid received. The client must not use a server whose last zxid is lower. */
     long seen() {
         return seen;
     }

@@ -7,10 +7,16 @@ package io.zookit.client;
  * <p>Written by the I/O thread; readable from any thread.
  */
 final class KeeperFeatures {
-    /** The masks apply to the first two bytes of the announcement, in big-endian order. */
+    /**
+     * The mask for the recursive remove operation. All masks apply to the first two bytes of the server's feature
+     * flags, read in big-endian order.
+     */
     static final int REMOVE_RECURSIVE = 0x0800;
 
-    /** Includes the flag for filtered lists, which this operation extends. */
+    /**
+     * The mask for listing children with their stats and data. It includes the flag for filtered lists, because this
+     * operation extends the filtered list operation.
+     */
     static final int LIST_WITH_STAT_AND_DATA = 0x8020;
 
     static final int NONE = 0;

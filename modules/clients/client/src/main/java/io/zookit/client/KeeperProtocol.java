@@ -28,7 +28,10 @@ final class KeeperProtocol {
     static final int REMOVE_RECURSIVE = 503;
     static final int LIST_WITH_STAT_AND_DATA = 506;
 
-    /** No other request is outstanding while the server is identified, so this xid cannot be confused. */
+    /**
+     * The xid of the request that identifies the server. No other request is outstanding at that time, so the xid
+     * cannot collide with another.
+     */
     static final int IDENTIFY_XID = 1;
 
     private static final byte ALL_CHILDREN = 0;
@@ -66,7 +69,7 @@ final class KeeperProtocol {
     }
 
     /**
-     * Reads the response to that getData.
+     * Reads the response to the getData request for {@link #VERSION_PATH}.
      *
      * @throws WireFormatException to close the connection if the server is not Keeper
      */
@@ -133,7 +136,10 @@ final class KeeperProtocol {
         }
     }
 
-    /** Distinguishes a server's own data from a znode that a user has created at the same path. */
+    /**
+     * Returns whether the server generated the data itself. A znode that a user created at the same path has a nonzero
+     * czxid.
+     */
     private static boolean isVirtual(Data data) {
         return data.stat().czxid() == 0;
     }

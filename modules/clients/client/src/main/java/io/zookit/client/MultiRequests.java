@@ -68,7 +68,7 @@ final class MultiRequests {
             } else if (type != OpCode.GET_DATA.code()) {
                 throw new WireFormatException("a multiRead was answered with a result of type " + type);
             } else if (error != ErrorCode.OK.code()) {
-                // ClickHouse Keeper's form of a failed part has no body.
+                // ClickHouse Keeper reports a failed read with an error code in the header and no body.
                 parts.add(new DataTogether.Part(ClientSession.codeOf(error), null));
             } else {
                 parts.add(new DataTogether.Part(ErrorCode.OK, Requests.data(response)));
@@ -108,7 +108,10 @@ final class MultiRequests {
         return results;
     }
 
-    /** Throws for the rejected change only. The codes of the other changes just mean that they were not applied. */
+    /**
+     * Throws if the code shows that this change caused the multi to fail. The codes of the other changes only mean that
+     * they were not applied.
+     */
     private static void checkRefusal(ErrorCode code, String path) {
         if (code != ErrorCode.OK && code != ErrorCode.RUNTIME_INCONSISTENCY) {
             throw new ClientException(code, path, false, code + ": " + path);

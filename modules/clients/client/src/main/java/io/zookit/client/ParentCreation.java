@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates a znode and, if that fails with {@code NO_NODE}, its missing ancestors. */
 final class ParentCreation {
-    /** Another client, or the server's container cleanup, may delete an ancestor before the znode is created. */
+    /**
+     * The maximum number of retries. A retry is needed if another client, or the server's container cleanup, deletes an
+     * ancestor before the znode is created.
+     */
     private static final int RETRIES_MAX = 5;
 
     private final String serverPath;
@@ -35,8 +38,11 @@ final class ParentCreation {
     }
 
     /**
-     * @param ancestorFailure why an ancestor could not be created; it matters only if the parent turns out to be missing, because the server
-     *     checks permissions before it checks whether the ancestor exists
+     * Tries to create the znode, and creates its ancestors if the parent is missing.
+     *
+     * @param ancestorFailure the error from creating an ancestor, or {@code null}. It is reported only if the parent is
+     *     still missing: the server checks permissions before existence, so creating an ancestor can fail even though
+     *     that ancestor exists
      */
     private CompletableFuture<String> attempt(int retries, @Nullable Throwable ancestorFailure) {
         return createZnode.get().exceptionallyCompose(failure -> {

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * in request order.
  */
 final class PendingCalls {
-    /** A request that was the oldest outstanding one at this many connection losses is assumed to cause them. */
+    /**
+     * A request that was the oldest outstanding request during this many connection losses is assumed to be their
+     * cause.
+     */
     private static final int LOSSES_MAX = 3;
 
     private final Deque<Call<?>> unsent = new ArrayDeque<>();
@@ -118,7 +121,9 @@ final class PendingCalls {
         return watching(type, path).findAny().isPresent();
     }
 
-    /** Marks the pending requests that would register a watcher that has been removed. */
+    /**
+     * Marks the pending requests that would register the removed watcher, so that their responses do not register it.
+     */
     void undo(Call.WatcherRemoval watcherRemoval) {
         watching(watcherRemoval.type(), watcherRemoval.path())
                 .filter(call -> call.watching != null && call.watching.watcher().equals(watcherRemoval.watcher()))

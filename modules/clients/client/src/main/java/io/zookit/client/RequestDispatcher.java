@@ -140,7 +140,8 @@ final class RequestDispatcher {
     boolean answered(int xid, long zxid, ErrorCode code, JuteReader body, long now) {
         Call<?> call = calls.take(xid);
         call.zxid = zxid;
-        // A server may reject a request without counting it as session activity.
+        // Only a successful response renews the lease, because a server may reject a request without counting it as
+        // session activity.
         if (code == ErrorCode.OK) {
             timers.acknowledged(call.sentAt);
         } else if (call.readsFeatures) {
@@ -153,7 +154,8 @@ final class RequestDispatcher {
         }
         callbacks.later(code == ErrorCode.OK ? read(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
-            // Both requests were introduced in the same ZooKeeper version.
+            // removeWatches and createContainer were introduced in the same ZooKeeper version, so a server that lacks
+            // either one does not support removeWatches.
             removesWatches &= call.operation != OpCode.REMOVE_WATCHES && call.operation != OpCode.CREATE_CONTAINER;
             heartbeats.probe(now);
         }

@@ -16,7 +16,7 @@ final class ResponseFuture<T> extends CompletableFuture<T> {
     private final boolean read;
 
     /**
-     * @param delivers whether the current thread is the one that completes this
+     * @param delivers returns whether the current thread is the callback thread, which completes this future
      * @param read whether the request is known to change nothing
      */
     ResponseFuture(BooleanSupplier delivers, boolean read) {
@@ -30,7 +30,7 @@ final class ResponseFuture<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        // A dependent stage may send a write.
+        // A dependent stage may send a write, so its future is not marked as a read.
         return new ResponseFuture<>(delivers, false);
     }
 

@@ -82,7 +82,7 @@ final class SessionCredentials {
         int granted = answer.readInt();
         long given = answer.readLong();
         byte[] secret = answer.readBuffer();
-        // ClickHouse Keeper never resumes a session; it creates another one.
+        // ClickHouse Keeper never resumes a session; it creates a new one. Treat a different id as session expiry.
         if (granted <= 0 || (plain && knownToAll && given != id)) {
             return 0;
         }

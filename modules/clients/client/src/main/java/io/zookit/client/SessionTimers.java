@@ -88,7 +88,10 @@ final class SessionTimers {
         return now - lastActivity;
     }
 
-    /** When to give up on a silent server, which leaves a third of the timeout to find another. */
+    /**
+     * Returns the time at which to disconnect from a server that has sent nothing. A third of the session timeout then
+     * remains for connecting to another server.
+     */
     long readDeadline() {
         return lastActivity + twoThirds(timeout) + 1;
     }

@@ -262,7 +262,9 @@ final class SocketDriver implements Runnable {
         return message == null || !(failure instanceof IOException) ? failure.toString() : message;
     }
 
-    /** Reads until no input is left, because the selector does not report bytes that are already decrypted. */
+    /**
+     * Reads until no input is left, because the selector does not report bytes that the TLS layer has already buffered.
+     */
     private void receive(Wire from) throws IOException {
         boolean before = session.isServed();
         boolean full = true;

@@ -32,7 +32,8 @@ final class StreamCalls implements StreamRequests {
     }
 
     /**
-     * A placeholder, because ZooKeeper has no such operation. The code on the wire is that of {@link ChangesRequest}.
+     * A placeholder operation for requests that replay changes, because ZooKeeper defines no such operation. The code
+     * that is sent is the one in {@link ChangesRequest}.
      */
     private static final OpCode CHANGES = OpCode.NOTIFICATION;
 

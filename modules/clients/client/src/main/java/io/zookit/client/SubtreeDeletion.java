@@ -13,12 +13,18 @@ import java.util.function.Function;
 final class SubtreeDeletion {
     private static final int BATCH_REQUESTS_MAX = 256;
     private static final int BATCH_CHARACTERS_MAX = 1 << 20;
-    /** Another client may create a znode in the subtree after it was listed. */
+    /**
+     * The maximum number of retries. A retry is needed if another client creates a znode in the subtree after the
+     * subtree was listed.
+     */
     private static final int RETRIES_MAX = 5;
 
     private final Client client;
     private final String root;
-    /** Each step starts after the previous one has completed, so these need no lock. */
+    /**
+     * The paths of the subtree. The mutable fields need no lock, because each step starts after the previous one has
+     * completed.
+     */
     private final List<String> paths = new ArrayList<>();
 
     private int deleted;
@@ -56,9 +62,10 @@ final class SubtreeDeletion {
     }
 
     /**
-     * Sends a request for each path from an index on, including paths that are added on the way.
+     * Sends a request for each path, starting at the given index. Paths that the responses append to the list are
+     * processed too.
      *
-     * @param request returns the step that records its response
+     * @param request sends the request for a path; its future yields a task that records the response
      */
     private CompletableFuture<Integer> inBatches(int from, Function<String, CompletableFuture<Runnable>> request) {
         List<CompletableFuture<Runnable>> batch = new ArrayList<>();
@@ -72,7 +79,8 @@ final class SubtreeDeletion {
         }
         int next = from + batch.size();
         CompletableFuture<?> all = CompletableFuture.allOf(batch.toArray(CompletableFuture<?>[]::new));
-        // Derived from a response, so that waiting for the result on the callback thread is rejected.
+        // Chain the result to a ResponseFuture, not to allOf(), so that blocking on it from the callback thread throws
+        // instead of deadlocking.
         return batch.get(0)
                 .handle((step, failure) -> next)
                 .thenCompose(first -> all.handle((none, failure) -> next))

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class TreeComparison {
     /** The maximum number of requests in flight. */
     private static final int IN_FLIGHT_MAX = 32;
-    /** A znode that was being read at this many consecutive connection losses is assumed to cause them. */
+    /** A znode whose read was in flight during this many consecutive connection losses is assumed to be their cause. */
     private static final int LOSSES_MAX = 10;
 
     private final Consumer<WatchEvent> listener;
@@ -123,13 +123,15 @@ final class TreeComparison {
     void delivered(WatchEvent change) {
         String path = change.path();
         if (!complete && unread.isEmpty()) {
-            // No comparison has run yet. Tracking costs memory per znode and may never be needed.
+            // No comparison has run yet, so do not track the znode. Tracking costs memory per znode and may never be
+            // needed.
             return;
         }
         switch (change.type()) {
             case CREATED -> known.put(path, change.zxid(), change.zxid());
             case DELETED -> {
-                // The deletion of a descendant may have been ignored because it was still to be read.
+                // Also report the known descendants as deleted. Their own events may have been ignored because their
+                // reads were pending.
                 for (String removed : known.remove(path)) {
                     if (!removed.equals(path)) {
                         report(WatchEvent.Type.DELETED, removed, WatchEvent.NO_ZXID);
@@ -169,10 +171,12 @@ final class TreeComparison {
             boolean mayBeHeld = !complete && known.find(path) == null;
             gone(path);
             if (mayBeHeld && path.equals(root)) {
-                // The parent is not being read, so this deletion would not be reported as a change of its children.
+                // Report the root's deletion directly. Its parent is outside the subtree, so no CHILDREN_CHANGED event
+                // can report it.
                 report(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
             } else if (mayBeHeld) {
-                // Deleted after its parent was read. The event was dropped, because this read was pending.
+                // The znode was deleted after its parent was read, and the event was ignored because this read was
+                // pending. Make the listener list the parent's children again.
                 report(WatchEvent.Type.CHILDREN_CHANGED, ZnodePath.parent(path), WatchEvent.NO_ZXID);
             }
         } else if (deep) {
@@ -211,7 +215,8 @@ final class TreeComparison {
         } else {
             changed(path, stat, before == null ? deliveredUpTo : before.mzxid());
         }
-        // The listener may hold children that the stream has never seen, also those of a znode that this one replaces.
+        // Make the listener list the children again. It may hold children that the stream has never seen, including the
+        // children of an earlier znode at this path.
         if (!complete && (isNew || (before == null && stat.pzxid() > deliveredUpTo))) {
             report(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
         }

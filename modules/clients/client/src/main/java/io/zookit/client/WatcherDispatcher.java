@@ -29,7 +29,10 @@ final class WatcherDispatcher {
         return watches.contains(type, path);
     }
 
-    /** Returns whether a response confirms a watch. For {@code exists}, {@code NO_NODE} does too. */
+    /**
+     * Returns whether a response means that the server has set the watch. An {@code exists} request sets its watch even
+     * if it fails with {@code NO_NODE}.
+     */
     static boolean isSet(Call<?> call, ErrorCode code) {
         return call.watching != null
                 && (code == ErrorCode.OK || (code == ErrorCode.NO_NODE && call.operation == OpCode.EXISTS));

@@ -45,7 +45,10 @@ final class Backoff {
                 };
     }
 
-    /** Runs the retry after a transient failure. The first retries after connection losses need no delay: the client holds them until it reconnects. */
+    /**
+     * Retries a request after a transient failure. The first few retries after a connection loss are submitted without
+     * a delay, because the client queues requests until it reconnects.
+     */
     void retry(@Nullable Throwable failure, Runnable request) {
         if (hasCode(failure, ErrorCode.CONNECTION_LOSS) && immediateRetries < RetryLimit.ATTEMPTS_MAX) {
             immediateRetries++;
@@ -57,7 +60,7 @@ final class Backoff {
         }
     }
 
-    /** Starts over after a success. */
+    /** Resets the delay and the retry count after a successful request. */
     void reset() {
         immediateRetries = 0;
         delayMillis = FIRST_DELAY_MILLIS;

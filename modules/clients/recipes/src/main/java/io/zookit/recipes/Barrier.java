@@ -50,8 +50,9 @@ public final class Barrier implements AutoCloseable {
     }
 
     /**
-     * Waits for the other clients. A client that finds all of them present first writes their names into the barrier's
-     * znode. Otherwise it could leave before the others list the children, and they would wait forever.
+     * Waits for the other clients. A client that sees all clients present writes their names into the barrier's znode
+     * before it returns. Without that record, the client could leave before the others have listed the children, and
+     * the others would wait forever.
      */
     private void awaitAll(int clients, Requests requests) throws InterruptedException {
         RetryLimit writeLimit = requests.retryLimit();
@@ -78,7 +79,10 @@ public final class Barrier implements AutoCloseable {
         return names == null ? List.of() : List.of(new String(names, StandardCharsets.UTF_8).split(SEPARATOR, -1));
     }
 
-    /** Returns false if another client wrote first or the response was lost. */
+    /**
+     * Writes the names of the clients into the barrier's znode. Returns false if another client wrote first or the
+     * response was lost.
+     */
     private boolean write(List<String> there, int version, Requests requests, RetryLimit limit) {
         try {
             requests.await(client.set(path, String.join(SEPARATOR, there).getBytes(StandardCharsets.UTF_8), version));

@@ -56,7 +56,7 @@ final class ChangeSignal implements Consumer<WatchEvent>, AutoCloseable {
     }
 
     /**
-     * Waits for a signal. One that arrived since the last call counts.
+     * Waits for a signal. Does not block if a signal has arrived since the last call.
      *
      * @return false if the deadline has passed
      */

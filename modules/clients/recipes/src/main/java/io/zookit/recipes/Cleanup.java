@@ -21,8 +21,9 @@ final class Cleanup {
     }
 
     /**
-     * Like {@link #delete(Client, List)}, together with znodes whose paths other sessions reuse. Those are deleted only in the same transaction as
-     * the unique ones, so a retry cannot delete a successor.
+     * Like {@link #delete(Client, List)}, but also deletes znodes whose paths other sessions reuse. The reused paths
+     * are deleted only in the same transaction as the unique paths, so a retry cannot delete a znode that another
+     * session has since created at a reused path.
      */
     static void delete(Client client, List<String> unique, List<String> reused) {
         List<Change> deletes = Stream.concat(unique.stream(), reused.stream())
@@ -30,7 +31,8 @@ final class Cleanup {
                 .toList();
         var unused = retry(client, () -> client.multi(deletes)).whenComplete((deleted, failure) -> {
             if (deletes.size() > 1 && Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
-                // An operator may have deleted only some of them.
+                // An operator may have deleted some of the znodes, which fails the multi. Delete the unique paths one
+                // by one.
                 unique.forEach(path -> delete(client, List.of(path)));
             }
         });

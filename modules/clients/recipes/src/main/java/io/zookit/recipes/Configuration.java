@@ -77,8 +77,9 @@ public final class Configuration implements AutoCloseable {
                 if (writes == 0 || (writes == 1 && !Arrays.equals(now.bytes(), wanted))) {
                     continue;
                 }
-                // Another client may have written the same bytes, as when both increment a counter. The value can be
-                // accepted regardless of its writer only if applying the change again has no effect.
+                // The znode holds the wanted bytes, but another client may have written them, as when both clients
+                // increment a counter. Report success only if applying the change again has no effect, because it then
+                // does not matter which client wrote the value.
                 if (writes == 1 && Arrays.equals(change.apply(now.bytes()), wanted)) {
                     return version + 1;
                 }

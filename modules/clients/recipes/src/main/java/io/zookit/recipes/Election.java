@@ -66,7 +66,8 @@ public final class Election implements AutoCloseable {
     public static Optional<String> leader(Client client, String path) {
         Requests requests = Requests.of(client);
         while (true) {
-            // Servers remove the parent container some time after the last candidate.
+            // The parent may be missing: it is a container, which servers delete some time after the last candidate has
+            // left.
             List<String> candidates = requests.ifExists(() -> client.children(path, null))
                     .map(SequentialNames::sorted)
                     .orElse(List.of());

@@ -78,7 +78,7 @@ public final class Group implements AutoCloseable {
         String own = ZnodePath.child(path, name);
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
         RetryLimit limit = requests.retryLimit();
-        // Whether an attempt of this call, whose response was lost, may have taken the name.
+        // Whether an earlier create of this call may have succeeded although its response was lost.
         boolean open = false;
         try {
             while (true) {
@@ -109,7 +109,8 @@ public final class Group implements AutoCloseable {
             }
         } catch (RuntimeException failure) {
             if (open) {
-                // Otherwise the name would stay taken without a member.
+                // Delete the znode that this call may have created; otherwise the name would stay in use although the
+                // caller has no Member to close.
                 Cleanup.deleteIf(client, own, stat -> isOwn(client, stat));
             }
             throw failure;
@@ -147,7 +148,10 @@ public final class Group implements AutoCloseable {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    /** A server removes the znode of a group some time after the last member has left. The next one creates it again. */
+    /**
+     * Handles a missing group znode: watches for its creation, and returns no members unless it exists again. Servers
+     * delete that znode some time after the last member has left, and the next member to join creates it again.
+     */
     private static CompletableFuture<SortedMap<String, String>> readWithoutGroup(
             Client client, String path, Consumer<WatchEvent> watcher) {
         return client.stat(path, watcher)

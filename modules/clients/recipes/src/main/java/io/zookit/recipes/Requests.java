@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Requests {
     /**
-     * Extra time for each response. A timeout limits the wait for other clients: a caller with a zero timeout still wants to know whether a lock is
+     * The time that a response may take beyond the caller's timeout. That timeout is meant to limit the wait for other
+     * clients, not for the server: a caller with a zero timeout still needs a response that shows whether a lock is
      * free, and its client may still be connecting.
      */
     private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -155,7 +156,10 @@ final class Requests {
         }
     }
 
-    /** Syncs first, because the connected server may lag behind the one that executed the create. */
+    /**
+     * Returns the paths of the children whose names start with a prefix. Syncs first, because the connected server may
+     * lag behind the server that executed the create.
+     */
     private List<String> find(String parent, String prefix) {
         return ifExists(() -> client.sync(parent).thenCompose(synced -> client.children(parent, null)))
                 .map(SequentialNames::sorted)

@@ -15,16 +15,16 @@ final class RetryLimit {
     private int attempts;
 
     /**
-     * @param exempt whether a connection loss at this moment does not count
+     * @param exempt returns true while connection losses must not count toward the limit
      */
     RetryLimit(BooleanSupplier exempt) {
         this.exempt = exempt;
     }
 
     /**
-     * Returns if the request may be retried.
+     * Counts a failure, and returns normally if the request may be retried.
      *
-     * @throws ClientException the given failure otherwise
+     * @throws ClientException the given failure, if the request may not be retried
      */
     void check(ClientException failure) {
         if (!allows(failure)) {

@@ -83,7 +83,7 @@ final class Subscription<T> implements AutoCloseable {
         read();
     }
 
-    /** Detects the end of the session with a read, because no watch fires in that case. */
+    /** Detects the end of the session by sending a read, which then fails. No watch fires when a session ends. */
     private void sessionChanged(SessionState state) {
         if (state.isFinal()) {
             read();
@@ -131,8 +131,8 @@ final class Subscription<T> implements AutoCloseable {
     }
 
     /**
-     * Calls a listener. An exception is rethrown on the callback thread, where the client logs it; otherwise a future
-     * would swallow it.
+     * Calls a listener. If it throws, the exception is rethrown in a separate task on the callback thread, where the
+     * client logs it. Thrown directly, the exception would be swallowed by a future.
      */
     private void deliver(Runnable call) {
         if (closed) {

@@ -47,7 +47,7 @@ final class WaitQueueEntry implements AutoCloseable {
                     requests.retry(() -> client.get(paths.get(0), null)).stat().czxid();
             return new WaitQueueEntry(client, parent, paths, token);
         } catch (RuntimeException failure) {
-            // Later contenders would wait for an entry that has no owner.
+            // Delete the znodes; otherwise later contenders would wait for an entry that nobody releases.
             Cleanup.delete(client, paths);
             throw failure;
         }
@@ -79,7 +79,7 @@ final class WaitQueueEntry implements AutoCloseable {
                 }
                 Optional<String> predecessor = predecessor(conflicts, requests);
                 if (predecessor.isEmpty()) {
-                    // Fails if this entry is gone too.
+                    // Verify that this entry's own znode still exists; the read throws if it does not.
                     requests.retry(() -> client.get(paths.get(0), null));
                     return true;
                 }

@@ -46,7 +46,8 @@ public final class WorkQueue {
      *     NODE_EXISTS} means that the parent's sequence counter is behind its children, as after a copy that did not preserve the counter
      */
     public void put(byte @Nullable [] data) {
-        // The item itself is no evidence after a lost response: a consumer may have completed it already.
+        // After a lost response, the marker shows whether the item was stored. The item's znode cannot show that,
+        // because a consumer may already have completed and deleted it.
         String marker = ZnodePath.child(path, "put-" + client.environment().randomUuid());
         boolean markerMayExist = true;
         try {
@@ -121,7 +122,10 @@ public final class WorkQueue {
         }
     }
 
-    /** Returns empty if the item is completed or claimed. In the second case the other consumer's claim is watched. */
+    /**
+     * Tries to claim an item. Returns empty if the item is already completed or another consumer has claimed it. In the
+     * second case, sets a watch on that consumer's claim.
+     */
     private Optional<Item> claim(String item, ChangeSignal signal, Requests requests) {
         String claim = ZnodePath.child(item, CLAIM);
         String marker = claim + "-" + client.environment().randomUuid();
@@ -136,7 +140,8 @@ public final class WorkQueue {
                 if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
                     break;
                 }
-                // A claim without a consumer would block the item until the session ends.
+                // Delete the claim that may have been created; otherwise it would block the item until the session
+                // ends.
                 Cleanup.delete(client, List.of(marker), List.of(claim));
                 throw failure;
             }
@@ -144,7 +149,7 @@ public final class WorkQueue {
         return Optional.empty();
     }
 
-    /** Returns false if another consumer was faster. */
+    /** Creates the claim and its marker. Returns false if another consumer claimed the item first. */
     private boolean createClaim(String marker, String claim, Requests requests) {
         try {
             requests.retry(() -> client.multi(List.of(ephemeral(marker), ephemeral(claim))));
@@ -219,7 +224,8 @@ public final class WorkQueue {
                         unresolved = failure;
                     }
                     if (unresolved != null && isAt(failure, ErrorCode.NO_NODE, marker) && !ended.getAndSet(true)) {
-                        // The session is alive and has not released the claim, so an earlier attempt deleted it.
+                        // The marker is gone although the session is alive and has not released the claim, so an
+                        // earlier attempt must have completed the item.
                         unresolved = null;
                         return true;
                     }

@@ -17,9 +17,10 @@ final class WriteAttempts {
     }
 
     /**
-     * Returns if the write may be retried.
+     * Records a failed attempt, and returns normally if the write may be retried.
      *
-     * @throws ClientException otherwise; {@link ClientException#mayHaveHappened} is true if any attempt may have been executed
+     * @throws ClientException if the write may not be retried; {@link ClientException#mayHaveHappened} is true if any
+     *     attempt may have been executed
      */
     void failed(ClientException failure) {
         if (uncertain == null && failure.mayHaveHappened()) {

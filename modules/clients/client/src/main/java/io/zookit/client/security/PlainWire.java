@@ -8,8 +8,8 @@ import java.nio.channels.SocketChannel;
 /** The unencrypted transport. */
 final class PlainWire implements Wire {
     /**
-     * The first byte of a TLS alert, which a TLS port may send to a plaintext client. A real response that starts with
-     * it would be 350 MB long.
+     * The first byte of a TLS alert, which a TLS port may send to a plaintext client. It cannot be confused with a
+     * valid response, because a length prefix that starts with this byte means at least 350 MB.
      */
     private static final int TLS_ALERT = 21;
 

@@ -82,7 +82,7 @@ final class SaslLogins implements Logins {
         return new IOException(SaslFailure.reason(refused), refused);
     }
 
-    /** One exchange. */
+    /** A SASL exchange in progress with one server. */
     private record Running(SaslInitiator.Proof proof) implements Login {
         @Override
         public byte[] begin() throws IOException {

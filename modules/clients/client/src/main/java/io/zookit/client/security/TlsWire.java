@@ -22,11 +22,11 @@ final class TlsWire implements Wire {
 
     private final SocketChannel channel;
     private final SSLEngine engine;
-    /** Encrypted; filled up to its position. */
+    /** Encrypted bytes received from the socket, from index 0 to the buffer's position. */
     private ByteBuffer arrived;
-    /** Decrypted and not yet read, from its position to its limit. */
+    /** Decrypted bytes that have not been read yet, from the buffer's position to its limit. */
     private ByteBuffer plain;
-    /** Encrypted and not yet sent, from its position to its limit. */
+    /** Encrypted bytes that have not been sent yet, from the buffer's position to its limit. */
     private ByteBuffer leaving;
 
     private final ByteBuffer nothing = ByteBuffer.allocate(0);
@@ -58,7 +58,8 @@ final class TlsWire implements Wire {
         } catch (EOFException explained) {
             throw explained;
         } catch (IOException reset) {
-            // A plaintext server mistakes the handshake for a request and closes with unread input, causing a reset.
+            // A plaintext server mistakes the handshake for a request and closes the socket with input unread, which
+            // causes a connection reset.
             throw new IOException(ENDED + " (" + reset.getMessage() + ")", reset);
         }
     }
@@ -188,7 +189,7 @@ final class TlsWire implements Wire {
                 throw new EOFException("the connection is closed");
             }
         } finally {
-            // Flip after a failure too, which leaves the buffer empty.
+            // Flip even if wrap() throws, so that the cleared buffer is not mistaken for unsent data.
             leaving.flip();
         }
     }

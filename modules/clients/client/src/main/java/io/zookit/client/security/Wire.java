@@ -13,8 +13,8 @@ public interface Wire {
     boolean handshake() throws IOException;
 
     /**
-     * Reads the available bytes that fit in the buffer. If it fills up, more bytes may be buffered here without the
-     * socket being readable.
+     * Reads the available bytes that fit in the given buffer. If that buffer fills up, the transport may hold more
+     * bytes even though the socket is not readable.
      *
      * @return the number of bytes read, or -1 if the server has closed the connection
      */
