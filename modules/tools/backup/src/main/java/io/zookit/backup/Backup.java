@@ -16,7 +16,7 @@ import java.util.concurrent.ExecutionException;
 /** Takes backups of a running ensemble. */
 public final class Backup {
     private static final int ATTEMPTS_MAX = 5;
-    /** The operating system's limit. */
+    /** The maximum number of symbolic links to follow, which matches the operating system's limit. */
     private static final int LINKS_MAX = 40;
 
     private final Connection connection;
@@ -80,7 +80,10 @@ public final class Backup {
         return Files.size(target) == 0 || BackupReader.isBackup(target);
     }
 
-    /** Watch events are lost while disconnected, so an attempt ends with its connection. */
+    /**
+     * Makes one attempt to take the backup. The attempt fails if its connection is lost, because watch events are
+     * missed while the client is disconnected.
+     */
     private BackupSummary attempt(String top, Path target) throws IOException {
         CompletableFuture<BackupSummary> result = new CompletableFuture<>();
         Link link = new Link(result);

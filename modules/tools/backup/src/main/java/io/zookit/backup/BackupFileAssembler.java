@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackupFileAssembler {
     private static final int REQUESTS_MAX = 20;
-    /** Znodes checked in one multiRead. It returns their data too, so large znodes are checked individually. */
+    /**
+     * The maximum number of znodes validated in one multiRead. A multiRead also returns the data, so large znodes are
+     * validated with individual requests.
+     */
     private static final int MULTI_READ_ZNODES_MAX = 100;
 
     private static final int SMALL_DATA_BYTES = 4 * 1024;
@@ -29,7 +32,7 @@ final class BackupFileAssembler {
     /** Receives the result. */
     interface Listener {
         /**
-         * The file is valid only if both lists are empty.
+         * Called when all znodes have been written and validated. The file is valid only if both lists are empty.
          *
          * @param changed znodes whose ACL differs from the one that was read
          * @param missing znodes that were not read because no event reported them
@@ -40,7 +43,8 @@ final class BackupFileAssembler {
     /**
      * A znode to write.
      *
-     * @param listedZxid its children as of this zxid are known, from a listing or from events
+     * @param listedZxid the zxid at which the znode's child list is known to be complete, from a getChildren response
+     *     or from watch events
      */
     private record OutputZnode(ZnodeRead reading, long listedZxid) {
         SavedZnode znode() {
@@ -55,7 +59,7 @@ final class BackupFileAssembler {
     private final Listener done;
 
     private final ZnodeSpool.ScanCursor first;
-    /** The changed znodes for which a later read was written instead of the initial one. */
+    /** The paths of the changed znodes that were already written, using a later read in place of the initial scan's. */
     private final Set<String> placed = new HashSet<>();
     /** The remaining changed znodes, written after the initial scan. */
     private @Nullable Iterator<String> others;
@@ -171,7 +175,7 @@ final class BackupFileAssembler {
         return known == null ? null : asNew(spool.later(known.offset()));
     }
 
-    /** Events reported a new znode and all of its children. */
+    /** Wraps a znode created during the backup, whose children are all known from watch events. */
     private static OutputZnode asNew(ZnodeRead reading) {
         return new OutputZnode(reading, reading.czxid());
     }

@@ -25,14 +25,14 @@ final class BackupFormat {
     static final int VERSION_WITHOUT_DATA_VERSIONS = 1;
     static final int CHECKSUM_BYTES = 32;
     static final int MARK_BYTES = 8;
-    /** Follows the last znode in place of a length. */
+    /** The end marker, which is written after the last znode in place of a record length. */
     static final int NO_MORE = -1;
 
     static final int END_BYTES = MARK_BYTES + CHECKSUM_BYTES;
 
-    /** The longest data of a znode. The client accepts no longer response. */
+    /** The maximum data length of a znode, which equals the client's maximum response size. */
     static final int DATA_BYTES_MAX = 64 * 1024 * 1024;
-    /** The longest header, and the longest record without its data. */
+    /** The maximum length of the header, and of a record excluding its data. */
     static final int METADATA_BYTES_MAX = 8 * 1024 * 1024;
 
     private static final String BEGIN = "ZKBACKUP";

@@ -127,7 +127,10 @@ public final class BackupReader implements AutoCloseable {
         return next(true);
     }
 
-    /** Validation skips the data, so that a wrong length is detected before anything of that size is allocated. */
+    /**
+     * Reads the next record. Validation runs without the data, so that a corrupt length is detected before a buffer of
+     * that size is allocated.
+     */
     private @Nullable SavedZnode next(boolean withData) throws IOException {
         try {
             int length = znodes.readInt();

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * the implementation aborts the backup instead of delivering a response.
  */
 interface BackupSource {
-    /** The total path length of a {@link #multiRead} request with several paths. In UTF-8 it stays below the default jute.maxbuffer. */
+    /**
+     * The maximum total path length, in characters, of a {@link #multiRead} request with several paths. Encoded as
+     * UTF-8, such a request stays below the default jute.maxbuffer.
+     */
     int MULTI_READ_PATH_CHARS_MAX = 256 * 1024;
     /** No more requests are sent while the paths of pending ones have this total length. */
     int PENDING_PATH_CHARS_MAX = 1024 * 1024;
@@ -58,6 +61,6 @@ interface BackupSource {
 
     void stat(String path, Callback<Stat> answer);
 
-    /** Reads several znodes as of one zxid. A part can fail only with NO_NODE. */
+    /** Reads several znodes as of one zxid. The only possible error for an individual znode is NO_NODE. */
     void multiRead(List<String> paths, Callback<DataTogether> answer);
 }

@@ -38,7 +38,10 @@ final class ChangedZnodes {
     /** The state of one changed znode. */
     static final class Entry {
         private State state = State.UNREAD;
-        /** Created after the backup started and not in the initial scan, so it can be forgotten when it is deleted. */
+        /**
+         * Whether the znode was created after the backup started and is not in the initial scan. The entry of such a
+         * znode can be dropped when the znode is deleted.
+         */
         private boolean isNew;
 
         private long offset;
@@ -52,7 +55,9 @@ final class ChangedZnodes {
             return state;
         }
 
-        /** Returns the offset of its latest read in {@link ZnodeSpool}. Valid only if it is present. */
+        /**
+         * Returns the offset of the znode's latest read in {@link ZnodeSpool}. Valid only in the state {@code PRESENT}.
+         */
         long offset() {
             return offset;
         }
@@ -78,7 +83,7 @@ final class ChangedZnodes {
         }
     }
 
-    /** The first and last event of a znode while paused. */
+    /** The types of the first and last events that a znode received while tracking was paused. */
     private record Events(WatchEvent.Type first, WatchEvent.Type last) {}
 
     private final Map<String, Entry> entries = new HashMap<>();
@@ -135,7 +140,10 @@ final class ChangedZnodes {
         setUnread(path, entry);
     }
 
-    /** Lets each candidate moment preserve the current state of a znode. */
+    /**
+     * Saves a znode's current state in each candidate cut before the state changes. If the znode was created or
+     * deleted, invalidates the candidates that still needed to read it.
+     */
     private void changing(String path, @Nullable Entry entry, boolean replaced) {
         for (ConsistentCut cut : candidates) {
             if (replaced && cut.misses(path)) {
@@ -231,7 +239,7 @@ final class ChangedZnodes {
         setUnread(path, entry);
     }
 
-    /** Marks a znode for reading that exists although no event reported it. */
+    /** Schedules a read of a znode that exists although no event reported its creation. */
     void markUnreported(String path) {
         Entry entry = entries.get(path);
         changing(path, entry, false);

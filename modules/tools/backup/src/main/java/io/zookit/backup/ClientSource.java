@@ -20,9 +20,12 @@ import java.util.function.Consumer;
 /** A {@link BackupSource} backed by a client. Its methods must be called on the client's callback thread, so that responses are handled in order. */
 final class ClientSource implements BackupSource {
     private static final String DIGEST = "digest";
-    /** Replaces a password hash that the server hides. */
+    /** The suffix that a server returns in place of the password hash when it redacts a digest ACL. */
     private static final String HIDDEN = ":x";
-    /** Larger lists are read without stats, which bounds the size of a response. */
+    /**
+     * The maximum number of children to list with their stats. Longer child lists are read without stats, to limit the
+     * response size.
+     */
     private static final int CHILD_STATS_MAX = 100_000;
 
     private final Client client;

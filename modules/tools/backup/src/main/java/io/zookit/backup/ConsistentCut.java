@@ -30,7 +30,10 @@ final class ConsistentCut {
     private final ChangedZnodes changed;
     private final long zxid;
     private final Set<String> missing;
-    /** Znodes that have changed since, or were missing. */
+    /**
+     * The state at this zxid of each znode that has changed since then, or that had not been read yet when this
+     * candidate was created.
+     */
     private final Map<String, ZnodeState> then = new HashMap<>();
 
     private boolean lost;
@@ -61,7 +64,7 @@ final class ConsistentCut {
         lost = true;
     }
 
-    /** Supplies a missing znode. */
+    /** Records the state at this zxid of a znode that had not been read yet. */
     void found(String path, ZnodeState known) {
         missing.remove(path);
         then.put(path, known);
@@ -75,7 +78,10 @@ final class ConsistentCut {
         }
     }
 
-    /** Returns the state of a znode at this zxid, or {@code null} if the initial scan applies. */
+    /**
+     * Returns the state of a znode at this zxid, or {@code null} if the result of the initial scan is still valid for
+     * it.
+     */
     @Nullable
     ZnodeState find(String path) {
         ZnodeState known = then.get(path);
@@ -86,7 +92,7 @@ final class ConsistentCut {
         return entry == null ? null : new ZnodeState(entry.state(), entry.offset());
     }
 
-    /** Returns the paths of the changed znodes that existed, parents first. */
+    /** Returns the paths of the changed znodes that existed at this zxid, parents first. */
     List<String> present() {
         Set<String> paths = new HashSet<>(changed.paths());
         paths.addAll(then.keySet());

@@ -38,11 +38,14 @@ final class ConsistentCutFinder {
     private static final int ROUND_ZNODES_MAX = 1_000;
     /** Bounds the size of a round's response. */
     private static final long ROUND_BYTES_MAX = 16 * 1024 * 1024;
-    /** The number of rounds in flight. */
+    /** The maximum number of rounds in flight. */
     private static final int ROUNDS_IN_FLIGHT_MAX = 8;
-    /** The number of candidate zxids. */
+    /** The maximum number of candidate zxids. */
     private static final int CANDIDATES_MAX = 2 * ROUNDS_IN_FLIGHT_MAX;
-    /** With {@link #ROUNDS_IN_FLIGHT_MAX} rounds in flight, this amounts to many seconds. */
+    /**
+     * The number of rounds after which the search fails. With {@link #ROUNDS_IN_FLIGHT_MAX} rounds in flight, reaching
+     * this limit takes many seconds.
+     */
     private static final int ROUNDS_MAX = 100_000;
 
     private final BackupSource source;
@@ -134,7 +137,10 @@ final class ConsistentCutFinder {
         });
     }
 
-    /** Adds the paths that are not excluded until the round is full, and returns its estimated data size. */
+    /**
+     * Adds paths to a round until the round is full, skipping those in {@code without}. Returns the estimated data size
+     * of the round.
+     */
     private long add(Collection<String> paths, Set<String> without, long bytes, Set<String> selected) {
         long sum = bytes;
         long pathChars = selected.stream().mapToLong(String::length).sum();
@@ -212,8 +218,8 @@ final class ConsistentCutFinder {
         }
         ZnodeRead reading = ZnodeRead.of(path, data, acl);
         long offset = spool.addLater(reading);
-        // ACL changes trigger no event, so a newly read ACL is valid for earlier
-        // zxids only if it has never changed.
+        // ACL changes trigger no event, so a newly read ACL is known to be valid for earlier zxids only if its version
+        // is still 0.
         boolean aclIsOld = known != null || data.stat().aversion() == 0;
         for (ConsistentCut cut : changed.candidates()) {
             if (cut.misses(path)) {

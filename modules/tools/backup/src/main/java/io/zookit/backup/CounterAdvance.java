@@ -127,7 +127,10 @@ final class CounterAdvance {
                 new Change.Create(RestorePaths.of(RestorePaths.COUNTER, child), counter), new Change.Delete(child));
     }
 
-    /** Creates and deletes children until the counter has a value. Returns false, and does nothing, if that exceeds the budget. */
+    /**
+     * Creates and deletes temporary children until the counter reaches the given value. Returns false, and does
+     * nothing, if that would exceed the budget.
+     */
     private boolean count(Parent parent, int value) {
         if (value - parent.current > budget) {
             return false;

@@ -69,7 +69,8 @@ final class EpochAdvance {
         List<Change> request = List.of(new Change.Check(RestorePaths.EPOCH, (int) wanted));
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
             try (Client client = connection.open(state -> {})) {
-                // The request takes effect only with the next transaction, so it is sent twice.
+                // The epoch change takes effect only with the next transaction, so send the request a second time to
+                // provide that transaction.
                 Client.await(client.multi(request));
                 Client.await(client.multi(request));
                 if (Zxid.epoch(probe(client).zxid()) >= wanted) {

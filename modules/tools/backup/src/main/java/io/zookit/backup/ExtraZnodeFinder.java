@@ -35,7 +35,7 @@ final class ExtraZnodeFinder {
         this.wanted = wanted;
     }
 
-    /** Adds the newer children of a znode, with their descendants. */
+    /** Records the descendants of a znode that are not part of the earlier state. */
     void findBelow(String top) {
         Deque<String> parents = new ArrayDeque<>(List.of(top));
         while (!parents.isEmpty()) {
@@ -82,7 +82,10 @@ final class ExtraZnodeFinder {
         }
     }
 
-    /** Passes on each path, and whether the znode can be deleted because no ephemeral znode is below it. */
+    /**
+     * Visits the paths found, children before their parents. The visitor's second argument is true if the znode can be
+     * deleted, which requires that it has no ephemeral descendant.
+     */
     void forEachChildFirst(BiConsumer<String, Boolean> visitor) {
         for (int i = found.size() - 1; i >= 0; i--) {
             visitor.accept(found.get(i), !aboveEphemerals.contains(found.get(i)));

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class InitialScan {
     private static final int REQUESTS_MAX = 1_000;
     private static final long DATA_BYTES_MAX = 16 * 1024 * 1024;
-    /** The number of znodes read in one multiRead; individual requests would take several times as long. */
+    /** The maximum number of znodes read in one multiRead. Individual requests would take several times as long. */
     private static final int MULTI_READ_ZNODES_MAX = 100;
 
     private static final long MULTI_READ_BYTES_MAX = 1024 * 1024;
-    /** The number of pending getChildren requests. */
+    /** The maximum number of pending getChildren requests. */
     private static final int LISTS_MAX = 50;
     /** No more znodes are read while this many wait to be listed. */
     private static final int PARENTS_MAX = 1_000;
@@ -141,7 +141,10 @@ final class InitialScan {
         return null;
     }
 
-    /** The ACL is read first, because its stat provides the data length. */
+    /**
+     * Requests a znode's ACL. The ACL is read before the data, because the stat in its response provides the data
+     * length.
+     */
     private void requestAcl(Link link) {
         String path = link.path();
         if (link.parent != null && excluded.contains(path)) {
@@ -201,7 +204,7 @@ final class InitialScan {
         Stat before = sized.list().stat();
         Stat stat = data.stat();
         if (before.czxid() != stat.czxid() || before.aversion() != stat.aversion()) {
-            // The ACL that was read is out of date.
+            // The znode was re-created or its ACL changed after the ACL was read, so read the znode again.
             again.add(sized.link());
             return;
         }
@@ -222,8 +225,8 @@ final class InitialScan {
             lists--;
             pathChars -= path.length();
             if (children != null) {
-                // An ephemeral child is treated like one that did not exist yet: if a persistent znode replaces it, an
-                // event reports that.
+                // Skip ephemeral children as if they did not exist. If a persistent znode later replaces one, a watch
+                // event reports the creation.
                 names.push(new Names(link, children.withoutEphemerals()));
             }
             advance();

@@ -77,7 +77,10 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
         return withQuotas && path.startsWith(INNER);
     }
 
-    /** The built-in znodes exist on every server, and their descendants matter only for quotas. */
+    /**
+     * Returns whether a path is in {@code /zookeeper} and must be skipped. The built-in znodes already exist on every
+     * server, and their descendants are restored only as part of quotas.
+     */
     private boolean isSystemPath(String path) {
         boolean inner = path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(INNER);
         return whole && inner && (!withQuotas || ZnodePath.isReserved(path) || SavedQuotas.isOfRoot(path));

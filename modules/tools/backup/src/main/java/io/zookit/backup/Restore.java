@@ -73,7 +73,7 @@ public final class Restore {
         }
     }
 
-    /** The passes over the file for one session. */
+    /** One restore, which makes several passes over the file using one session. */
     private final class Run {
         private final Path file;
         private final RestoreOptions options;
@@ -87,7 +87,10 @@ public final class Restore {
 
         private final ZnodeTally withoutTtl = new ZnodeTally();
         private final ZnodeTally reserved = new ZnodeTally();
-        /** Ancestors of the restored subtree with at least this path length were missing. */
+        /**
+         * The path length of the topmost missing ancestor of the restored subtree. All ancestors with longer paths were
+         * missing too.
+         */
         private int missingFromLength = Integer.MAX_VALUE;
 
         private @Nullable SavedZnode root;
@@ -167,7 +170,10 @@ public final class Restore {
             }
         }
 
-        /** Creates the missing ancestors that the backup does not contain. Those that it contains are restored with the subtree. */
+        /**
+         * Creates the missing ancestors that the backup does not contain. Ancestors that are in the backup are restored
+         * with the subtree.
+         */
         private void createAncestors() {
             String first = placement.first();
             String path = first;
@@ -241,7 +247,10 @@ public final class Restore {
             return new Change.Create(placed.path(), znode.data(), CreateMode.PERSISTENT, acl, 0);
         }
 
-        /** Servers count a quota's usage when its usage znode is created, and only adjust it afterwards. */
+        /**
+         * Deletes and re-creates a quota's usage znode to make the servers recount the usage. They count it only when
+         * that znode is created, and afterwards adjust it incrementally.
+         */
         private void recount(MappedZnode usage) {
             List<Acl> acl = options.withAcls()
                     ? creation(usage).acl()
@@ -264,7 +273,10 @@ public final class Restore {
             return rootExists && placed.path().equals(ZnodePath.ROOT);
         }
 
-        /** Reads the file and passes on either the quotas or all other znodes that are restored. */
+        /**
+         * Reads the file and passes the znodes to restore to {@code step} in batches: only the quota znodes if
+         * {@code quotas} is true, otherwise all other znodes.
+         */
         private void inBatches(boolean quotas, Consumer<List<MappedZnode>> step) throws IOException {
             try (BackupReader reader = BackupReader.open(file)) {
                 List<MappedZnode> batch = new ArrayList<>();

@@ -21,7 +21,11 @@ final class RestoreExtensionProbe {
                 RestorePaths.of(RestorePaths.RAW, ZnodePath.CONFIG));
     }
 
-    /** On other servers a client can create znodes at the reserved paths, but only built-in znodes have a czxid of 0. */
+    /**
+     * Returns whether the response to the probe shows that the server supports the extensions. The probed paths map to
+     * built-in znodes, whose czxid is 0. On other servers a client could create znodes at these paths, but their czxid
+     * would not be 0.
+     */
     static boolean areSupported(DataTogether probed) {
         for (DataTogether.Part part : probed.parts()) {
             Data data = part.data();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RestoreTarget implements AutoCloseable {
     private final Connection connection;
     private final Client client;
-    /** Has no chroot, so that it can reach {@link RestorePaths}. */
+    /** A client without a chroot, so that it can reach {@link RestorePaths}. */
     private final Client rootClient;
 
     private @Nullable Boolean extensions;
@@ -45,7 +45,10 @@ final class RestoreTarget implements AutoCloseable {
         return rootClient.multi(List.of(changes));
     }
 
-    /** Returns whether the connected server implements {@link RestorePaths}. The leader of a mixed ensemble still may not. */
+    /**
+     * Returns whether the connected server implements {@link RestorePaths}. In a mixed ensemble, the leader may lack
+     * the extensions even if this returns true.
+     */
     boolean hasExtensions() {
         if (extensions == null) {
             try {
@@ -61,7 +64,10 @@ final class RestoreTarget implements AutoCloseable {
         return extensions;
     }
 
-    /** Returns whether TTL znodes are enabled. Servers check that first, so a create that is certain to fail reveals it. */
+    /**
+     * Returns whether TTL znodes are enabled, by trying to create one at a path that already exists. The create always
+     * fails, but servers check for TTL support first and return {@code UNIMPLEMENTED} if it is disabled.
+     */
     boolean hasTtlZnodes() {
         if (ttl == null) {
             Change existing =

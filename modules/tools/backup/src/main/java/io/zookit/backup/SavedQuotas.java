@@ -32,7 +32,7 @@ final class SavedQuotas {
         if (data.length <= TEXT_BYTES_MAX && Arrays.stream(parts).allMatch(SavedQuotas::isPair)) {
             return znode;
         }
-        // Servers ignore a part that ends beyond the limit.
+        // If the data exceeds TEXT_BYTES_MAX, drop the field that is cut off at that limit, as servers ignore it too.
         String kept = Arrays.stream(parts, 0, parts.length - (data.length > TEXT_BYTES_MAX ? 1 : 0))
                 .filter(SavedQuotas::isPair)
                 .collect(Collectors.joining(","));

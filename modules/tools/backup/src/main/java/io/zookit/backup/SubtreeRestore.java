@@ -27,12 +27,17 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class SubtreeRestore implements AutoCloseable {
-    /** A batch fits into one multi, so its creates succeed or fail together. */
+    /**
+     * The maximum number of znodes in a batch. A batch fits into one multi, so its creates succeed or fail together.
+     */
     private static final int BATCH_ZNODES_MAX = 400;
 
     private static final long BATCH_BYTES_MAX = 200 * 1024;
 
-    /** A batch is repeated if other clients create or delete its znodes between the comparison and the write. */
+    /**
+     * The maximum number of attempts per batch. A batch is retried if other clients create or delete its znodes between
+     * the comparison and the write.
+     */
     private static final int ATTEMPTS_MAX = 5;
 
     private static final long COUNTER_CHILDREN_MAX = 1_000_000;
@@ -120,7 +125,7 @@ public final class SubtreeRestore implements AutoCloseable {
         private final List<MappedZnode> znodes = new ArrayList<>();
         private final Set<String> ancestors = new HashSet<>();
 
-        /** Live ephemeral znodes, and the paths below them. */
+        /** The paths under which no child can be created: live ephemeral znodes, and the paths below them. */
         private final Set<String> childless = new HashSet<>();
 
         private final List<String> withChildren = new ArrayList<>();
@@ -239,7 +244,10 @@ public final class SubtreeRestore implements AutoCloseable {
             return decided.stream().map(Client::await).toList();
         }
 
-        /** Data of another length is not fetched, so the responses are no larger than the batch. */
+        /**
+         * Compares the data and ACL of a live znode with the earlier state. The live data is fetched only if its length
+         * matches, so the responses are no larger than the batch.
+         */
         private CompletableFuture<Step> compareContent(MappedZnode znode, Stat stat) {
             SavedZnode saved = znode.znode();
             CompletableFuture<Boolean> sameData = stat.dataLength() != saved.dataBytes()
@@ -254,7 +262,7 @@ public final class SubtreeRestore implements AutoCloseable {
             });
         }
 
-        /** Returns false if the batch must be compared again. */
+        /** Writes a batch. Returns false if the batch must be compared with the live znodes again. */
         private boolean write(List<Step> decided, boolean lastAttempt) {
             TransactionBatcher batch = new TransactionBatcher(target.client(), ADVICE);
             List<MappedZnode> created = new ArrayList<>();

@@ -26,7 +26,7 @@ final class TemporaryFiles {
     /** Syncs a file's directory entry. */
     static void forceDirectory(Path target) throws IOException {
         Path path = directoryOf(target);
-        // Other file systems cannot open a directory.
+        // Only POSIX file systems allow a directory to be opened for syncing.
         if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
                 directory.force(true);

@@ -19,7 +19,10 @@ final class TransactionBatcher {
     private static final int CHANGES_MAX = 500;
     private static final int BYTES_MAX = 256 * 1024;
     private static final int IN_FLIGHT_MAX = 8;
-    /** A larger change is sent alone. A create is split into create and setData, because its ACL could push it over the limit. */
+    /**
+     * The size above which a change is sent in its own request. A create of that size is split into a create and a
+     * setData, because the data and the ACL together could exceed the server's request limit.
+     */
     static final int UNBATCHED_BYTES = 1_000_000;
     /** The estimated overhead of a change, and of an ACL entry. */
     private static final int OTHER_BYTES = 64;
@@ -84,7 +87,10 @@ final class TransactionBatcher {
         }
     }
 
-    /** Sets the ACLs of these creations after all earlier changes. A multi cannot contain setACL, so the requests are pipelined. */
+    /**
+     * Sets the ACL of each given create operation on the existing znode at its path, after all earlier changes. A multi
+     * cannot contain setACL, so these are separate, pipelined requests.
+     */
     void setAcls(List<Change.Create> like) {
         send();
         List<PendingMulti> sent = new ArrayList<>();

@@ -21,7 +21,7 @@ import java.util.List;
  */
 final class UnreportedZnodeFinder {
     private static final int REQUESTS_MAX = 100;
-    /** The number of child lists held in memory. */
+    /** The maximum number of child lists held in memory. */
     private static final int LISTS_MAX = 10;
     /** No more znodes are checked while this many parents wait to be listed. */
     private static final int PARENTS_MAX = 1_000;
@@ -57,9 +57,9 @@ final class UnreportedZnodeFinder {
     }
 
     /**
-     * Checks a newer stat of a znode.
+     * Schedules a listing of a znode's children if a newer stat shows that they have changed.
      *
-     * @param listedZxid its children as of this zxid are known
+     * @param listedZxid the zxid at which the znode's child list is known to be complete
      */
     void look(String path, long listedZxid, Stat stat) {
         if (stat.pzxid() > listedZxid && stat.numChildren() > 0) {

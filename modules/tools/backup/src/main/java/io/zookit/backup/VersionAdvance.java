@@ -63,8 +63,8 @@ final class VersionAdvance {
     }
 
     /**
-     * Returns whether the data must be sent separately. This request is slightly longer than the setData that stored
-     * the data, so data near the size limit would not fit.
+     * Returns whether the data must be sent separately from the request that raises the version. That request is
+     * slightly longer than the setData that stored the data, so data near the size limit would not fit in it.
      */
     private static boolean isLarge(MappedZnode placed) {
         return placed.znode().dataBytes() + placed.path().length() > TransactionBatcher.UNBATCHED_BYTES;

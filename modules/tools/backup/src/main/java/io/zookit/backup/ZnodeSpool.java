@@ -63,7 +63,7 @@ final class ZnodeSpool implements AutoCloseable {
         }
     }
 
-    /** Stores a reread and returns its offset. */
+    /** Stores a znode that was read again after a change, and returns its file offset. */
     long addLater(ZnodeRead reading) {
         try {
             byte[] bytes = reading.toBytes();

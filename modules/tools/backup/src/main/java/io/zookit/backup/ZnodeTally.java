@@ -20,8 +20,8 @@ final class ZnodeTally {
     /**
      * Returns one message, or none if nothing was found.
      *
-     * @param statement continues "3 znodes"
-     * @param advice full sentences
+     * @param statement the text that follows the count, as in "3 znodes <i>statement</i>"
+     * @param advice the full sentences that end the message
      */
     List<String> messages(String statement, String advice) {
         return count == 0

@@ -84,7 +84,7 @@ final class CheckConfigCommand implements Callable<Integer> {
             DataLimitCheck.run(new DataLocation(file, config), ServerHeap.ofThisJvm(), tools)
                     .ifPresent(problems::add);
         }
-        // The file name is an entry of every configuration that could be read.
+        // Print the settings only if the file could be read, which is when the entry config.file is present.
         if (effective && config.entry("config.file").isPresent()) {
             Plugins.effectiveSettings(config, tools.pluginSource())
                     .forEach(entry -> out.println(entry.key() + "=" + masked(entry) + "  # " + origin(entry)));
@@ -112,7 +112,10 @@ final class CheckConfigCommand implements Callable<Integer> {
         return entry.origin() instanceof Origin.Default ? "default" : "command line";
     }
 
-    /** Opens stored data only if several storages have some, because the server refuses to serve the older. */
+    /**
+     * Reports an error if another storage plugin holds newer data than the configured one, because the server would
+     * refuse to start. The stored data is opened only if another storage plugin has data too.
+     */
     private static void compareStorages(DataLocation place, Main tools, List<Problem> problems) {
         try {
             if (!place.directories().stream().allMatch(Files::isDirectory)
@@ -140,7 +143,10 @@ final class CheckConfigCommand implements Callable<Integer> {
         }
     }
 
-    /** Apache ZooKeeper does not lock its files, so its port is the only sign that it is running. */
+    /**
+     * Returns whether the client port is in use. Apache ZooKeeper does not lock its files, so the port is the only sign
+     * that it is running.
+     */
     private static boolean isClientPortInUse(Config config) {
         boolean plain = config.clientPort().isPresent();
         int port = (plain ? config.clientPort() : config.secureClientPort()).orElse(0);

@@ -125,7 +125,8 @@ final class Conversion {
     }
 
     private void write(StoredState state, Storage source, Storage copy) {
-        // With digest.enabled=false, Apache ZooKeeper cannot read a snapshot that has a digest.
+        // Omit the digest in Apache ZooKeeper's format, because with digest.enabled=false Apache ZooKeeper cannot read
+        // a snapshot that has one.
         boolean withDigest = !target.storage().equals(StoredFile.APACHE_STORAGE);
         Progress progress = new Progress(out, "znodes written");
         try (SnapshotWriter writer = copy.snapshots().write(state.zxid())) {

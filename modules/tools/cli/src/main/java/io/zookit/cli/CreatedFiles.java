@@ -22,7 +22,7 @@ import java.util.Set;
  * to the correct owner.
  */
 final class CreatedFiles {
-    /** Covers the storage directories and the files in them. */
+    /** The scan depth below a data directory, which covers the storage directories and the files in them. */
     private static final int DEPTH = 2;
 
     private final List<Root> roots;
@@ -37,7 +37,7 @@ final class CreatedFiles {
     /**
      * A directory to scan.
      *
-     * @param path the data directory if it exists, otherwise its topmost missing ancestor or itself
+     * @param path the data directory, or its topmost missing ancestor if its parent does not exist
      * @param depth the depth of storage files below that path
      */
     private record Root(Path path, int depth) {

@@ -41,7 +41,8 @@ final class DataLimitCheck {
                     Problem.Severity.NOTE,
                     "the data was not compared with limits.dataBytes: " + unreadable.getMessage()));
         } catch (OutOfMemoryError tooLarge) {
-            // The tool has the same heap size as the server. The partly loaded tree can be garbage-collected by now.
+            // The tool has the same heap size as the server, so the server would run out of memory too. It is safe to
+            // continue, because the partly loaded tree is no longer referenced.
             return Optional.of(
                     Problem.warning("the data does not fit into a heap of " + heap.maxBytes() + " bytes." + REMEDY));
         }
@@ -70,7 +71,8 @@ final class DataLimitCheck {
             }
             for (Path file : files) {
                 if (is(file, "log") && StoredData.zxidOf(file) >= firstLogZxid) {
-                    // Copy a log, because opening the storage truncates an incomplete last write.
+                    // Copy log files instead of linking them, because opening the storage truncates an incomplete last
+                    // write.
                     Files.copy(file, counterpart(file, directory));
                 }
             }
@@ -100,7 +102,10 @@ final class DataLimitCheck {
         return String.valueOf(file.getFileName()).startsWith(kind);
     }
 
-    /** Returns the place for a file in the temporary directory, below a folder with the same name as its own. */
+    /**
+     * Returns the path for a file's copy or link in the temporary directory, in a subdirectory named after the file's
+     * parent.
+     */
     private static Path counterpart(Path file, Path directory) throws IOException {
         int names = file.getNameCount();
         return Files.createDirectories(directory.resolve(file.getName(names - 2)))

@@ -170,7 +170,8 @@ record DataLocation(String text, Config config) {
     }
 
     /**
-     * Returns whether a directory named after this storage exists. A server without any transaction has nothing else.
+     * Returns whether a directory named after this storage exists. For a server that has not written a transaction yet,
+     * that directory is the only sign of the storage.
      */
     boolean hasFolder() {
         for (Path directory : directories()) {

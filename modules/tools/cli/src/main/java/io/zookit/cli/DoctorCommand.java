@@ -106,7 +106,10 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** Reports data of other storage plugins. A new server may start empty, but not next to such data. */
+    /**
+     * Reports the data of other storage plugins when the configured storage is empty. An empty storage is normal for a
+     * new server, but is an error if another plugin has data in the same directories.
+     */
     private void explainEmptiness(DataLocation place, Main tools) {
         Config config = place.config();
         String storage = Plugins.loadStorage(config, tools.pluginSource(), Surroundings.ofMachine("tool"))

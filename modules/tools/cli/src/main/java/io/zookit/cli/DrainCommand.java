@@ -75,7 +75,10 @@ final class DrainCommand extends EnsembleCommand {
         return Main.EXIT_NORMAL;
     }
 
-    /** A drained member is about to be stopped, so the others must be able to continue without it. */
+    /**
+     * Throws if the other serving, undrained members would not form a quorum, unless {@code --force} is given. A member
+     * is drained in order to be stopped, so the ensemble must be able to continue without it.
+     */
     private void checkQuorum(EnsembleStatus status, long id) {
         EnsembleConfig config = status.config();
         Set<Long> remaining = new HashSet<>(status.serving());

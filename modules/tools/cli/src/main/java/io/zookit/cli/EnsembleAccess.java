@@ -49,10 +49,11 @@ final class EnsembleAccess {
     private record Lookup(long nanos, Optional<MembershipLookup.Identity> result) {}
 
     /**
-     * Creates the access without connecting.
+     * Creates an instance without connecting.
      *
      * @param probeMillis the time after which a member is reported as unreachable
-     * @param lookupLifetime how long a membership that was read through a session is reused; each session costs two transactions
+     * @param lookupLifetime how long a membership that was read through a session is reused; each session costs two
+     *     transactions
      * @throws IllegalArgumentException if an address or a TLS property is invalid
      */
     EnsembleAccess(Connection connection, int probeMillis, Duration lookupLifetime) {
@@ -130,7 +131,7 @@ final class EnsembleAccess {
                     (int) (client.sessionId() >>> SERVER_SHIFT),
                     config == null ? "" : new String(config, StandardCharsets.UTF_8)));
         } catch (ExecutionException | TimeoutException unreadable) {
-            // The status shows that the membership is unknown.
+            // No error is needed here, because the status output reports the membership as unknown.
             return Optional.empty();
         } catch (InterruptedException abandoned) {
             Thread.currentThread().interrupt();

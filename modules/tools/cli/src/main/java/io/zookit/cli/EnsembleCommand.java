@@ -44,7 +44,7 @@ abstract class EnsembleCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the access for the arguments {@code [SERVERS] OPERAND}. */
+    /** Returns the {@link EnsembleAccess} for a command whose arguments are {@code [SERVERS] OPERAND}. */
     final EnsembleAccess access(List<String> arguments) {
         return access(arguments.size() > 1 ? arguments.get(0) : EnsembleAccess.DEFAULT_SERVERS);
     }

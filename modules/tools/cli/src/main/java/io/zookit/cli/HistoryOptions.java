@@ -83,7 +83,8 @@ final class HistoryOptions {
         if (text == null) {
             throw new ToolException("Specify the server's zoo.cfg or data directory with --data.", Main.EXIT_INVALID);
         }
-        // A copy of Apache ZooKeeper's data is often the directory version-2 itself.
+        // Users often pass the storage directory itself, such as a copy of version-2. Use its parent as the data
+        // directory in that case.
         Path named = text.contains(",") || !Files.isDirectory(Path.of(text))
                 ? null
                 : Path.of(text).toAbsolutePath();

@@ -54,7 +54,8 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
         }
         try (Client client = ensemble.connect(List.of(controlAddress(leader)))) {
             boolean confirmed = EnsembleAccess.confirmed(client.transferLeadership(target));
-            // Without a confirmation, the reported result may be that of an earlier request.
+            // If the request was not confirmed, ignore any failure that the leader reports, because it may belong to an
+            // earlier transfer.
             Long requested = confirmed ? leader.id() : null;
             EnsembleStatus after = ensemble.await(
                     timeout,

@@ -69,7 +69,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         }
         List<PastZnode> znodes = new ArrayList<>(subtree.restorable());
         if (subtree.znodes().containsKey(ZnodePath.ROOT) || subtree.znodes().containsKey(ZnodePath.ZOOKEEPER)) {
-            // The servers maintain the membership and the usage of quotas themselves.
+            // Skip /zookeeper, because the servers maintain the membership and the quota usage themselves.
             znodes.removeIf(znode -> (znode.path() + "/").startsWith(ZnodePath.ZOOKEEPER + "/"));
         }
         SubtreeRestore.Source source = new SubtreeRestore.Source(

@@ -74,8 +74,9 @@ final class MembersCommand extends DataCommand {
     }
 
     /**
-     * Returns the configured membership, versioned with the start of the epoch after the data's latest. That version is
-     * higher than every reconfiguration in the data, and lower than every future one of the new ensemble.
+     * Returns the configured membership with a version appended. The version is the first zxid of the epoch that
+     * follows the data's latest epoch. It is therefore higher than the version of every reconfiguration in the data,
+     * and lower than that of every future reconfiguration of the new ensemble.
      */
     private String withVersion(Storage storage) {
         long version = Zxid.of(StoredExtent.of(storage).epoch() + 1, 0);

@@ -41,10 +41,10 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                 line.clientAddress().or(line::secureClientAddress).orElseThrow());
         EnsembleConfig config = config(status);
         ServerLine existing = config.servers().get(id);
-        // Validate first, so that a missing group fails before anything is changed.
+        // Compute the new membership first, so that a missing group is reported before anything is changed.
         EnsembleConfig result = line.voter() ? grouping.apply(config.with(line)) : config.with(line);
         if (existing == null && line.voter() && hasCaughtUp(status, id)) {
-            // The server is already following without a vote.
+            // The server already follows the leader as a non-voter and has caught up, so add it as a voter directly.
             finish(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
             return;
         }
@@ -84,7 +84,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     private EnsembleStatus giveVote(EnsembleStatus before, long id, UnaryOperator<EnsembleConfig> grouping)
             throws InterruptedException {
         EnsembleStatus status = before;
-        // Validate first, so that a missing group fails before the wait.
+        // Validate first, so that a missing group is reported before the wait for the observer to catch up.
         promoted(status, id, grouping);
         if (!force && !hasCaughtUp(status, id)) {
             out.println("Waiting for server " + id + " to catch up.");
@@ -168,7 +168,10 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return status.config() != null && status.config().version() > old.version();
     }
 
-    /** Returns the serving members that remain. A member that moves to another quorum address may not be reachable there. */
+    /**
+     * Returns the members expected to serve after the reconfiguration. Excludes members whose quorum address changes,
+     * because the new address may be unreachable.
+     */
     private static Set<Long> servingAfter(EnsembleStatus status, EnsembleConfig config, EnsembleConfig next) {
         Set<Long> serving = new HashSet<>(status.serving());
         serving.removeIf(id -> {
@@ -179,7 +182,10 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return serving;
     }
 
-    /** Prefers the addresses that the user has given, since the credentials may be valid only there. */
+    /**
+     * Returns the addresses of serving members to which the request can be sent. Prefers the addresses that the user
+     * has given, because the credentials may be valid only there.
+     */
     private List<Endpoint> entryPoints(EnsembleStatus status) {
         List<Endpoint> serving = status.members().stream()
                 .filter(member ->

@@ -95,7 +95,8 @@ final class PluginInstallCommand implements Callable<Integer> {
         if (Files.exists(target) && older.add(target)) {
             out.println("replaced " + target + ", which could not be used");
         }
-        // A server that starts during the installation ignores directories whose names start with a dot.
+        // Copy to a name that starts with a dot, so that a server starting during the installation ignores the
+        // incomplete directory.
         Path arriving = root.resolve("." + name + ".new");
         delete(arriving);
         copy(source, arriving);
@@ -113,7 +114,10 @@ final class PluginInstallCommand implements Callable<Integer> {
                 + "; restart a running server to load the plugin");
     }
 
-    /** A management plugin also replaces its earlier version, which was a metrics plugin. */
+    /**
+     * Returns whether a new plugin replaces an installed one with the same id and kind. A management plugin also
+     * replaces a metrics plugin with the same id, which is its earlier version.
+     */
     private static boolean replaces(InstalledPlugin plugin, InstalledPlugin installed) {
         return plugin.id().equals(installed.id())
                 && (plugin.kind() == installed.kind()
@@ -121,8 +125,8 @@ final class PluginInstallCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the directory from which to load the installed plugins. Loaded jars stay open, and Windows cannot rename a
-     * directory with open files, so a copy is loaded there.
+     * Returns the directory from which to load the installed plugins. On Windows this is a copy of the plugin
+     * directory, because loaded jars stay open and Windows cannot rename a directory with open files.
      */
     private static Path inspectable(Path root, Path alone) throws IOException {
         if (isPosix(root) || !Files.isDirectory(root)) {

@@ -48,7 +48,8 @@ final class ProjectTemplate {
             type.append(part.substring(0, 1).toUpperCase(Locale.ROOT)).append(part.substring(1));
         }
         String oldType = word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
-        // One template is a Zookit plugin, and three share the pom.xml of another template.
+        // First normalize the templates that differ from the rest: one is a plugin of Zookit itself and uses its
+        // package, and three reuse the pom.xml of the storage template.
         rename("\\bio\\.zookit\\." + kind + "\\." + word + "\\b", "com.example.zookit." + word);
         rename("\\bio/zookit/" + kind + "/" + word + "\\b", "com/example/zookit/" + word);
         rename("\\bstorage-journal\\b", kind + "-" + word);
@@ -64,7 +65,8 @@ final class ProjectTemplate {
         rename("(?<=plugin\\." + kind + "=[a-z,]{0,60})" + word + "\\b", id);
         rename("(?<=Example plugin: |Template plugin: )" + word, id);
         rename("(Example|Template) plugin: ", "");
-        // New names can make lines too long, so the format check would fail in a freshly generated project.
+        // Remove the format check. The new names can make lines too long, which would fail the check in a freshly
+        // generated project.
         rename("(?s) *<!-- Keeps the code in one format.*?</plugin>\\n", "");
     }
 

@@ -80,7 +80,8 @@ final class PurgeCommand extends DataCommand {
     int run(Storage storage, PrintWriter out) {
         int before = storage.snapshots().zxids().size();
         long oldest = storage.snapshots().retain(count);
-        // Snapshots are deleted only if enough valid ones remain. Otherwise startup may need the whole log.
+        // Delete log files only if a snapshot was deleted, which shows that enough valid snapshots remain. Without
+        // enough valid snapshots, startup may need the whole log.
         if (storage.snapshots().zxids().size() < before) {
             storage.log().purgeBefore(oldest + 1);
         }

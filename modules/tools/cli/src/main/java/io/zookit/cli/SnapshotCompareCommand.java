@@ -138,7 +138,8 @@ final class SnapshotCompareCommand implements Callable<Integer> {
     /** A znode in either tree or both, with the names of the children that are still to be visited. */
     private record Level(@Nullable Sum one, @Nullable Sum other, int pathLength, Iterator<String> names) {
         /**
-         * @param last whether the children end the paths that are printed; paths are printed in string order
+         * @param last whether the children are the last component of the printed paths. If they are not, each name is
+         *     sorted with a trailing slash, so that the full paths come out in string order
          */
         static Level of(@Nullable Sum one, @Nullable Sum other, int pathLength, boolean last) {
             NavigableSet<String> names = new TreeSet<>(Comparator.comparing((String name) -> last ? name : name + "/"));

@@ -75,7 +75,7 @@ final class SnapshotFileCommand implements Callable<Integer> {
     }
 
     private void printText(StoredState state, PrintWriter out) {
-        // ZooKeeper counts the root twice, here as in the metric znode_count.
+        // Add one to match Apache ZooKeeper, which counts the root twice in this output and in the metric znode_count.
         out.println("ZNode Details (count=" + (state.tree().nodeCount() + 1) + "):");
         new SubtreeSizes(state.tree()).forEach((path, sum) -> {
             Znode znode = state.tree().find(path);

@@ -96,7 +96,8 @@ record StoredFile(Path path, String storage, String folder) {
                     && alone.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createSymbolicLink(copy, path.toRealPath());
             } else {
-                // Copy a log, because opening the storage truncates an incomplete last write.
+                // Copy log files instead of linking them, because opening the storage truncates an incomplete last
+                // write.
                 Files.copy(path, copy);
             }
             try (DataLocation.Opened opened =
@@ -112,7 +113,10 @@ record StoredFile(Path path, String storage, String folder) {
         }
     }
 
-    /** Returns the file name that the storage expects. Users often add suffixes to copies. */
+    /**
+     * Returns the file name that the storage expects. The actual name may differ, because users often add suffixes to
+     * copies.
+     */
     private String name(String word) throws IOException {
         String name = String.valueOf(path.getFileName());
         if (StoredData.zxidOf(path) >= 0 && name.startsWith(word)) {

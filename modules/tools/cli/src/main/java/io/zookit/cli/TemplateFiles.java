@@ -12,7 +12,10 @@ import java.util.TreeMap;
 
 /** Reads the plugin project templates, which the build packages into this module. */
 final class TemplateFiles {
-    /** Not a valid package name, so that its files are not treated as a package of this module. */
+    /**
+     * The resource directory of the templates. Its name is deliberately not a valid package name, so that it is not
+     * treated as a package of this module.
+     */
     private static final String ROOT = "project-templates/";
 
     private TemplateFiles() {}

@@ -128,7 +128,10 @@ final class TopCommand implements Callable<Integer> {
         }
     }
 
-    /** Uses the TLS classes only for HTTPS, because their module may otherwise be absent. */
+    /**
+     * Describes a failed request. Uses the TLS classes only for HTTPS, because the TLS module may be absent when HTTPS
+     * is not used.
+     */
     private String reason(IOException silent) {
         return server.startsWith(SECURE) ? SecureSockets.reason(silent) : String.valueOf(silent.getMessage());
     }

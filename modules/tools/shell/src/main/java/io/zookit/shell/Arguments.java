@@ -88,7 +88,8 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
     }
 
     /**
-     * Rejects further operands. They usually belong to a value with spaces, of which the command would otherwise use only the start.
+     * Rejects surplus operands. They usually come from an unquoted value with spaces, and ignoring them would silently
+     * truncate the value to its first word.
      *
      * @throws CommandException if there are more than {@code count}
      */

@@ -15,12 +15,17 @@ import java.util.concurrent.CompletableFuture;
 final class BatchedDataReader {
     private static final int ZNODES_MAX = 100;
     private static final int DATA_BYTES_MAX = 1024 * 1024;
-    /** Far below the default {@code jute.maxbuffer}, because a server closes the connection when a request exceeds it. */
+    /**
+     * The maximum total path length of a batch. It is far below the default {@code jute.maxbuffer}, because a server
+     * closes the connection when a request exceeds that limit.
+     */
     private static final int PATH_CHARS_MAX = 16 * 1024;
 
     private final Client client;
     private final List<String> paths = new ArrayList<>();
-    /** The parts of the batch that is being collected; empty if it has failed. */
+    /**
+     * The future results of the batch that is being collected. It completes with an empty list if the multiRead fails.
+     */
     private CompletableFuture<List<DataTogether.Part>> parts = new CompletableFuture<>();
 
     private long dataBytes;
@@ -36,7 +41,7 @@ final class BatchedDataReader {
     CompletableFuture<Data> get(String path, int expectedBytes) {
         String serverPath = client.chroot() + path;
         int chars = serverPath.length();
-        // In a multiRead, a reserved path would address another znode.
+        // Read reserved paths individually, because in a multiRead the server maps them to other znodes.
         if (disabled || chars > PATH_CHARS_MAX || serverPath.startsWith(RestorePaths.ROOT)) {
             return client.get(path, null);
         }

@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
  * {@link Pattern} backtracks and recurses, so a short expression can take exponential time or overflow the stack.
  */
 final class BoundedPattern {
-    /** About 200 passes over the largest znode that a server accepts by default. */
+    /**
+     * The default limit on the characters read, which allows about 200 passes over the largest znode that a server
+     * accepts by default.
+     */
     static final long READS_MAX = 200_000_000;
 
     private static final int INTERRUPT_CHECK_MASK = (1 << 16) - 1;

@@ -28,7 +28,7 @@ final class ClientConfiguration {
             throw CommandException.failed("-client-configuration " + file + " cannot be read: " + unreadable);
         }
         Map<String, String> all = new HashMap<>(process);
-        // The properties format keeps trailing whitespace in values, where it is invisible to the user.
+        // Remove trailing whitespace from values. The properties format keeps it, but the user cannot see it.
         given.stringPropertyNames()
                 .forEach(name -> all.put(name, given.getProperty(name, "").strip()));
         return all;

@@ -29,9 +29,9 @@ final class ClusterSubtree implements Subtree {
 
     private final Client client;
     private final boolean own;
-    /** Connects to the same servers without a chroot. */
+    /** The options for connecting to the same servers without a chroot. */
     private final ClientOptions rootOptions;
-    /** Empty if the client has none. */
+    /** The client's chroot; empty if it has none. */
     private final String chroot;
 
     private final String top;
@@ -88,7 +88,10 @@ final class ClusterSubtree implements Subtree {
         return client;
     }
 
-    /** Returns a client without a chroot. If it has to be opened, it lacks the credentials of {@code addauth}. */
+    /**
+     * Returns a client without a chroot. If the main client has a chroot, this opens a second client, which does not
+     * have the credentials added with {@code addauth}.
+     */
     Client rootClient() {
         if (chroot.isEmpty()) {
             return client;
@@ -130,7 +133,8 @@ final class ClusterSubtree implements Subtree {
     void change(Entry entry, boolean withAcl) {
         String path = path(entry.relativePath());
         if (path.endsWith(QUOTA_USAGE) && absolute(path).startsWith(ZnodePath.QUOTA + "/")) {
-            // The source's usage does not apply here. Servers recount it when this znode is created.
+            // The source's quota usage does not apply to the target. Re-create the usage znode, which makes the servers
+            // recount the usage.
             List<Acl> acl = withAcl
                     ? entry.acl()
                     : Client.await(client.accessList(path)).entries();
@@ -145,7 +149,7 @@ final class ClusterSubtree implements Subtree {
     }
 
     /**
-     * @param relativePaths with children above their parents
+     * @param relativePaths the paths to delete, ordered so that children are popped before their parents
      */
     void delete(PathStack relativePaths) {
         finish();

@@ -53,8 +53,8 @@ final class CompletionParser implements Parser {
         }
 
         /**
-         * Closes the quote after a common prefix too. Later completion treats text after the quote as part of the same
-         * word.
+         * Quotes a candidate, and adds the closing quote even if the candidate is only the common prefix of several
+         * names. This is safe because later completion treats text after the quote as part of the same word.
          */
         @Override
         public CharSequence escape(CharSequence candidate, boolean complete) {

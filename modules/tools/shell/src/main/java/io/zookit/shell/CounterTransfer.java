@@ -27,7 +27,10 @@ final class CounterTransfer {
     /** The total number of children that may be created and deleted. */
     private static final int BUDGET = 1_000_000;
 
-    /** The counter that a znode needs. Its path is a prefix of the path that was added last. */
+    /**
+     * The sequence counter that a znode needs in the target. The znode's path is stored only as a length, because it is
+     * a prefix of the most recently added path.
+     */
     private static final class Counter {
         private final int pathLength;
         private final int atSource;

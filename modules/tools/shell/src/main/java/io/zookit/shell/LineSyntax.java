@@ -65,7 +65,7 @@ final class LineSyntax {
         }
         if (line.charAt(start) == '"' && isEscaped(line, close)) {
             Word escaped = withEscapes(line, start);
-            // A word that only ends with a backslash stays literal.
+            // Apply escapes unless the backslash is just the last character of the word, as in "C:\dir\".
             if (escaped.problem().isEmpty() || wordEnd(line, close) > close + 1) {
                 return escaped;
             }

@@ -61,7 +61,8 @@ public final class Main {
     /** Runs the shell and exits with the exit code of the last command. */
     public static void main(String[] args) throws IOException {
         Settings settings = settings(System.getenv(), Boolean.getBoolean(PROMPT_PROPERTY));
-        // Without a locale, as in most containers, use UTF-8 like the text in znodes.
+        // Without a locale, as in most containers, the default charset is ASCII. Print UTF-8 instead, which is the
+        // encoding of text in znodes.
         boolean plain = Charset.defaultCharset().equals(StandardCharsets.US_ASCII);
         PrintStream out = plain ? new PrintStream(System.out, true, StandardCharsets.UTF_8) : System.out;
         PrintStream err = plain ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
@@ -74,7 +75,11 @@ public final class Main {
                 isTerminal(ERROR_TERMINAL_PROPERTY) ? TerminalOutput.escaping(err) : err));
     }
 
-    /** Without the script, a console implies a terminal, except on Java 22 to 24, which also provide one for redirected streams. */
+    /**
+     * Returns whether a stream is a terminal, according to the property that the script sets. If the property is not
+     * set, the presence of a console decides. Java 22 to 24 also provide a console for redirected streams, so the
+     * result is false on those versions.
+     */
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal(String property) {
         if (System.getProperty(property) != null) {
@@ -166,7 +171,7 @@ public final class Main {
                         || SessionCommands.OWN.contains(command.get(0)));
     }
 
-    /** A distribution may omit JLine. */
+    /** Returns whether JLine is available. A distribution may omit it. */
     private static boolean hasLineEditing() {
         try {
             Class.forName("org.jline.reader.LineReader", false, Main.class.getClassLoader());

@@ -5,7 +5,10 @@ import java.util.Deque;
 
 /** A stack of paths with prefix compression, so that the paths of a deep subtree use little memory. */
 final class PathStack {
-    /** A path as a prefix of the one above it on the stack, and a suffix of its own. */
+    /**
+     * A compressed path: the first {@code prefixLength} characters of the path above it on the stack, followed by the
+     * suffix.
+     */
     private record Difference(int prefixLength, String suffix) {}
 
     private final Deque<Difference> below = new ArrayDeque<>();

@@ -253,7 +253,8 @@ final class Shell implements AutoCloseable {
     private void changed(SessionState next) {
         state = next;
         if (closing && next == SessionState.CLOSED) {
-            // Scripts read the result of their last command from the last line.
+            // Do not print the event for closing, because scripts read the result of their last command from the last
+            // line of output.
             return;
         }
         printEvent(

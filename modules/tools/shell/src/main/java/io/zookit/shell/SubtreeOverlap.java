@@ -39,7 +39,11 @@ final class SubtreeOverlap {
         return ancestor.equals(ZnodePath.ROOT) || path.equals(ancestor) || path.startsWith(ancestor + "/");
     }
 
-    /** Returns whether a znode proves, without a write, that the ensembles are different. Copies of a data directory look the same. */
+    /**
+     * Returns whether a znode's stat differs between the two connections, which proves without a write that the
+     * ensembles are different. False is inconclusive, because ensembles started from copies of one data directory have
+     * equal stats.
+     */
     private static boolean differ(Client source, Client target, String path) {
         try {
             List<Long> before = identity(source, path);
@@ -59,7 +63,7 @@ final class SubtreeOverlap {
         if (stat == null) {
             return List.of();
         }
-        // Built-in znodes have no creation zxid or time.
+        // Built-in znodes have no creation zxid or time, so compare their pzxid instead.
         return stat.czxid() == 0 ? List.of(stat.pzxid()) : List.of(stat.czxid(), stat.ctime());
     }
 

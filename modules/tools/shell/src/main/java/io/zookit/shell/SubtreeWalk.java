@@ -100,7 +100,10 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         private final @Nullable PendingZnode parent;
         /** The whole path if there is no parent. */
         private final String name;
-        /** Set if the parent's listing included it, which also proves that the znode is readable. */
+        /**
+         * The stat from the parent's listing, or {@code null} if the listing had no stats. A stat here also proves that
+         * the znode is readable.
+         */
         private final @Nullable Stat stat;
 
         private final int depth;
@@ -227,7 +230,8 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private CompletableFuture<Result> prefetch() {
         PendingZnode first = pending.element();
         if (content != Content.NONE && first.stat != null && first.response != null) {
-            // Advancing the window one znode at a time would produce batches of one.
+            // Prefetch more only when the current batch is used up. Refilling the window after each znode would produce
+            // batches of one.
             return first.response;
         }
         CompletableFuture<Result> response = request(first);

@@ -25,7 +25,10 @@ final class TextFormats {
         Permissions.CREATE, Permissions.DELETE, Permissions.READ, Permissions.WRITE, Permissions.ADMIN
     };
 
-    /** Spaces are included so that a list with a space after a comma is rejected, not taken for one subject. */
+    /**
+     * Matches the scheme that starts an ACL entry. Leading spaces match too, so that an entry after a comma and a space
+     * is rejected as malformed instead of becoming part of the preceding x509 subject.
+     */
     private static final Pattern SCHEME = Pattern.compile("\\s*[\\w.-]+:");
 
     private static final long TTL_MARK = 0xff;
@@ -106,7 +109,10 @@ final class TextFormats {
         return entries;
     }
 
-    /** The id of an x509 entry is a distinguished name: a comma in it ends the entry only if {@code scheme:} follows and it is not escaped. */
+    /**
+     * Splits an ACL at its commas. The id of an x509 entry is a distinguished name, which may contain commas, so a
+     * comma ends such an entry only if the comma is unescaped and is followed by {@code scheme:}.
+     */
     private static List<String> splitEntries(String text) {
         List<String> entries = new ArrayList<>();
         int start = 0;

@@ -85,7 +85,8 @@ abstract class TransferCommand extends ExtendedCommand {
     /** Writes the znodes that differ to the target, and returns the relative paths that exist only in the target. */
     private PathStack apply(Subtree from, ClusterSubtree to, CounterTransfer counters) {
         Iterator<Subtree.Entry> entries = from.entries();
-        // Counters may differ where the content is equal, so every entry is passed on.
+        // Pass every source entry to the counter transfer, because sequence counters may differ even where the content
+        // is equal.
         Iterator<Subtree.Entry> counted = new Iterator<>() {
             @Override
             public boolean hasNext() {

@@ -49,7 +49,8 @@ final class WatchCommand extends ExtendedCommand {
         } catch (InterruptedException asked) {
             shell.err().println("No longer watching " + top);
         } finally {
-            // Also covers a watch whose request is still waiting for a server. Watches set by addWatch remain.
+            // unwatch() also cancels the watch if its request is still waiting for a server. It does not affect watches
+            // set by the addWatch command.
             over = true;
             client.unwatch(top, watcher);
         }

@@ -64,7 +64,10 @@ final class WordCompleter implements Completer {
                         .toList();
     }
 
-    /** Returns a bounded, sorted selection of the names with a prefix. It includes the last one, so that its common prefix is that of all. */
+    /**
+     * Returns a bounded, sorted selection of the names that start with a prefix. The selection always includes the last
+     * match, so that it has the same common prefix as the full list of matches.
+     */
     static List<String> offered(List<String> names, String prefix) {
         List<String> matching = new ArrayList<>(
                 names.stream().filter(name -> name.startsWith(prefix)).sorted().toList());
@@ -84,7 +87,7 @@ final class WordCompleter implements Completer {
                     .children(Shell.resolve(shell.currentPath(), typed), null)
                     .get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .names();
-            // A relative path that starts with a dash would be read as an option.
+            // Prepend "./" to a relative path that starts with a dash, which would otherwise be parsed as an option.
             return offered(names, beginning).stream()
                     .map(name -> (typed.isEmpty() && name.startsWith("-") ? "./" : typed) + name)
                     .toList();

@@ -216,7 +216,8 @@ final class WriteCommands {
             setAccessList(shell, arguments, arguments.path(), acl);
             return;
         }
-        // The writes are slow, so a stat from the parent's listing could be too old to show that a znode has children.
+        // List each znode just before it is changed. The writes are slow, so a stat from the parent's listing could be
+        // stale and miss children created in the meantime.
         SubtreeWalk walk = SubtreeWalk.listingEach(shell.client(), arguments.path(), null);
         while (walk.hasNext()) {
             setAccessList(shell, arguments, walk.next().readable().path(), acl);

@@ -29,7 +29,10 @@ final class DerivedCheck {
     private static final Pattern UNIT =
             Pattern.compile(PREFIX + "systemctl\\s+start\\s+zookit(?:\\.service)?(?<end>[\"']?)");
 
-    /** The unit's user and drop-in files are unknown, so the data directory is left alone. */
+    /**
+     * The check for the packaged systemd unit. It validates only the configuration and does not access the data
+     * directory, because the unit's user and drop-in files are unknown.
+     */
     private static final String UNIT_CHECK =
             "/opt/zookit/bin/zkTool.sh --config /etc/zookit check-config --config-only";
 

@@ -7,7 +7,10 @@ import java.util.Optional;
  * The external dependencies of a rolling migration: the servers, the operator's commands, the terminal and the clock.
  */
 interface Environment {
-    /** The result of {@link #run} for an {@link Action#DERIVED_CHECK} that did not reach {@code check-config}. */
+    /**
+     * The result of {@link #run} for an {@link Action#DERIVED_CHECK} whose command ended without a result from
+     * {@code check-config}.
+     */
     int NO_VERDICT = -1;
 
     /** Queries a member's status. Returns empty if it is not serving. */
@@ -38,7 +41,10 @@ interface Environment {
     enum Action {
         /** Validates the configuration without affecting the running server. */
         CHECK,
-        /** A check that the operator did not supply. It may be impossible to run, for example because sudo forbids it. */
+        /**
+         * A configuration check that the tool generates when the operator supplies no check command. It may be
+         * impossible to run, for example because sudo forbids it.
+         */
         DERIVED_CHECK,
         STOP,
         START

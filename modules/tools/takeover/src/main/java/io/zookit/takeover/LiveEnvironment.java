@@ -114,7 +114,10 @@ final class LiveEnvironment implements Environment {
         return action == Action.DERIVED_CHECK ? runDerivedCheck(command, place) : run(command, place, Redirect.INHERIT);
     }
 
-    /** The exit codes of ssh, sudo and the shell overlap with those of check-config, so its output decides. */
+    /**
+     * Runs a generated check. Its exit code is used only if the output shows that check-config has finished, because
+     * ssh, sudo and the shell fail with the same exit codes as check-config.
+     */
     private int runDerivedCheck(String command, MemberAddress place) {
         try {
             Path file = Files.createTempFile("zookit-check-", ".txt");
@@ -132,7 +135,7 @@ final class LiveEnvironment implements Environment {
     }
 
     private int run(String command, MemberAddress place, Redirect standardOutput) {
-        // Keep the terminal's input from the command: ssh would consume the operator's responses.
+        // Do not pass the terminal's input to the command, because ssh would consume the operator's responses.
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(Redirect.from(new java.io.File("/dev/null")))
                 .redirectOutput(standardOutput)

@@ -116,8 +116,8 @@ final class Takeover {
     }
 
     /**
-     * Returns why a member cannot be stopped even if all others are serving, or empty if its membership shows no
-     * reason.
+     * Returns why the membership does not allow a member to be stopped even if all others are serving, or empty if no
+     * such reason is known.
      */
     private static Optional<String> reasonToKeep(MemberAddress place, Optional<Membership> told) {
         return told.filter(members -> !members.canSpareSelf())
@@ -284,9 +284,10 @@ final class Takeover {
             return true;
         }
         try {
-            // The other kind of server may be starting. If it is not, stopping it is harmless.
+            // Stop the other kind of server, because it may still be starting. The stop command is harmless if that
+            // server is not running.
             site.run(Action.STOP, kind.other(), place);
-            // Two servers on the same data would corrupt it.
+            // Wait for the stop, because two servers running on the same data would corrupt it.
             await(place + " has stopped", each -> each.report(place).isEmpty());
             command(Action.START, kind, place);
             await(place + " serves as " + kind, each -> each.report(place)
