@@ -82,7 +82,7 @@ record BenchmarkOptions(
 
     private static final String JAVA_OPTIONS = "-Xmx2g -XX:+UseG1GC";
 
-    /** Avoids safepoint bias in profiler samples. */
+    /** The JVM options that avoid safepoint bias in profiler samples. */
     private static final List<String> PROFILE_OPTIONS =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints");
 

@@ -12,7 +12,10 @@ import java.util.List;
 
 /** A blocking connection with a session. Performs the unmeasured setup requests, one at a time. */
 final class ClientSocket implements AutoCloseable {
-    /** Servers cap the timeout at 40 seconds unless configured with {@link ServerSite#LONG_SESSIONS}. */
+    /**
+     * The requested session timeout. Servers reduce it to 40 seconds unless they are configured with {@link
+     * ServerSite#LONG_SESSIONS}.
+     */
     private static final int SESSION_TIMEOUT_MILLIS = 600_000;
 
     private static final int LONGEST_WAIT_MILLIS = 60_000;

@@ -45,7 +45,10 @@ final class LargeTreeTrial {
         this.progress = progress;
     }
 
-    /** One round of one server. The last three values are from the restart after the kill that ends the round. */
+    /**
+     * The results of one round on one server. A round ends by killing and restarting the server, and the last three
+     * components describe that recovery.
+     */
     private record Round(
             double restartSeconds,
             double restartCpuSeconds,
@@ -97,7 +100,7 @@ final class LargeTreeTrial {
         ServerCommand command = options.servers().get(0);
         try (ServerSite site = ServerSite.below(options.directory())) {
             int adminPort = ServerSite.freePort();
-            // The only snapshot is the requested one, which keeps the disk space low.
+            // Disable automatic snapshots to save disk space. One snapshot is requested explicitly after loading.
             site.configure(Map.of(
                     "limits.dataBytes", "0",
                     "snapCount", Integer.toString(Integer.MAX_VALUE),
@@ -168,8 +171,8 @@ final class LargeTreeTrial {
                 ServerSite empty = ServerSite.below(options.directory())) {
             ServerSite.join(List.of(full, empty));
             for (ServerSite site : List.of(full, empty)) {
-                // The new member has no weight, so the other one leads alone and only two copies of the tree are
-                // needed.
+                // The new member has weight 0, so the existing member is a quorum by itself. The trial therefore needs
+                // only two servers, and two copies of the tree.
                 List<String> lines = new ArrayList<>(List.of("group.1=1:2", "weight.1=1", "weight.2=0"));
                 SETTINGS.forEach((key, value) -> lines.add(key + "=" + value));
                 Files.write(site.config(), lines, StandardOpenOption.APPEND);

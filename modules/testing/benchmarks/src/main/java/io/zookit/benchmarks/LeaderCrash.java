@@ -70,7 +70,8 @@ final class LeaderCrash {
         if (freeze) {
             group.freeze(leader);
         }
-        // Sending the signal takes a moment, during which the leader still acknowledges writes.
+        // Start timing only after the freeze, because the leader still acknowledges writes while the signal is being
+        // sent.
         long failed = System.nanoTime();
         writers.forEach(writer -> writer.waitFrom(failed));
         if (!freeze) {

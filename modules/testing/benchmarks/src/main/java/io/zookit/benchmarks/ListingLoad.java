@@ -74,7 +74,8 @@ final class ListingLoad implements AutoCloseable {
         directory.create(writer);
         List<ListingConnection> connections = new ArrayList<>();
         for (int number = 0; number < count; number++) {
-            // Creating a session is a write, so the session's server has applied the directory afterwards.
+            // No sync is needed: creating a session is a write, so once it completes, this server has also applied the
+            // earlier writes that created the directory.
             ClientSocket socket = sockets.open(target.address(number));
             connections.add(new ListingConnection(socket, selector, directory.path(), inFlight, watches));
         }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The write path of the null server, with the messages of ZAB's broadcast phase. A follower forwards a write to the
- * leader, which proposes it to every follower. Each member logs it, and the leader commits it when it and one follower
- * have synced it, which is a quorum of three. One ACK and one COMMIT cover a whole batch. Not thread-safe.
+ * leader, which proposes it to every follower. Each member logs it, and the leader commits the write when the leader
+ * and one follower have synced it, which is a majority of the three members. One ACK and one COMMIT cover a whole
+ * batch. Not thread-safe.
  */
 final class NullReplica implements NullConnection.FrameHandler {
     private static final byte REQUEST = 1;

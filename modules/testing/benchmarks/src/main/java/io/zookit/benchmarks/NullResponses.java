@@ -169,7 +169,7 @@ final class NullResponses {
         return output.putInt(HEADER_BYTES + bodyBytes).putInt(xid).putLong(0).putInt(error);
     }
 
-    /** Leaves bytes that the driver does not inspect undefined. */
+    /** Advances the output position without writing. Used for fields that the load driver does not inspect. */
     private static void skip(ByteBuffer output, int bytes) {
         output.position(output.position() + bytes);
     }

@@ -67,8 +67,8 @@ final class ProfileTrial {
     }
 
     /**
-     * The first recording in a process instruments classes, which discards all compiled code, so it must precede the
-     * warm-up.
+     * Runs a throwaway recording before the warm-up. The first recording in a process instruments classes and thereby
+     * discards all JIT-compiled code, which would undo an earlier warm-up.
      */
     private void throwCompiledCodeAway(LoadTarget servers) throws IOException, InterruptedException {
         for (long process : servers.processes()) {

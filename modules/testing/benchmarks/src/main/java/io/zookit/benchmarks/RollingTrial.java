@@ -28,14 +28,17 @@ final class RollingTrial {
     private static final int RETRY_MILLIS_MAX = 1_000;
     private static final long SETTLE_MILLIS = 2_000;
     /**
-     * A real pod restarts after a second or more, on its own machine. Here, its startup would compete with the clients
-     * for CPU.
+     * The time that a stopped server stays down. A real pod also takes a second or more to restart, on its own machine.
+     * An immediate restart here would compete with the reconnecting clients for CPU.
      */
     private static final long AWAY_MILLIS = 1_000;
 
     private static final long STACK_BYTES = 1 << 18;
 
-    /** On shared CPUs, gaps up to this length occur without any restart. */
+    /**
+     * The shortest gap between acknowledgments that counts as a pause. On shared CPUs, shorter gaps occur without any
+     * restart.
+     */
     private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final String HEADER = """

@@ -6,7 +6,7 @@ package io.zookit.benchmarks;
  * @param id the session id, or 0 to request a new session
  * @param password the password from the server, which must not be modified
  */
-@SuppressWarnings("ArrayRecordComponent") // It is handed on and never compared.
+@SuppressWarnings("ArrayRecordComponent") // The password array is never compared.
 record SessionKey(long id, byte[] password) {
     static final int PASSWORD_BYTES = 16;
 

@@ -36,7 +36,10 @@ final class SnapshotFiles {
         return zxids;
     }
 
-    /** Zookit renames a snapshot when it is complete. Apache writes it under its final name and ends it with a marker. */
+    /**
+     * Returns whether a snapshot file is complete. Zookit gives a snapshot its final name only when it is complete.
+     * Apache ZooKeeper uses the final name from the start, and appends an end marker on completion.
+     */
     private static boolean isComplete(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             long size = channel.size();

@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Measures the time from launching an empty server to its first acknowledged write, alternating between servers. */
 final class StartTrial {
-    /** Represents the first startup after the distribution is unpacked, when there is no class archive. */
+    /**
+     * The name of the server variant that has no class archive, as at the first startup after the distribution is
+     * unpacked.
+     */
     private static final String WITHOUT_CLASSES = ServerCommand.ZOOKIT + " without its archive of classes";
 
     private final BenchmarkOptions options;

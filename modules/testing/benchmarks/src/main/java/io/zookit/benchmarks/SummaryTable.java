@@ -26,7 +26,10 @@ final class SummaryTable {
             Map.entry(new Line("cold-set-100@3", Figure.CPU), 0.25),
             Map.entry(new Line("restart@3", Figure.MILLIS), 0.6));
 
-    /** A figure within this factor of the null server's cannot improve much, so it also meets its target. */
+    /**
+     * A figure also meets its target if it is within this factor of the null server's figure, because the null server
+     * is the lower bound on cost.
+     */
     private static final double NEAR_FLOOR = 1.3;
 
     private record Line(String row, Figure figure) {}

@@ -13,12 +13,15 @@ final class SummaryTrial {
     private static final Duration STANDALONE_WARM_UP = Duration.ofSeconds(4);
     private static final Duration ENSEMBLE_WARM_UP = Duration.ofSeconds(8);
 
-    /** New servers first run a write load, because every row depends on the code that it gets compiled. */
+    /** The write load that new servers run first. It triggers JIT compilation of the code that every row uses. */
     private static final SummaryRow FIRST_LOAD = SummaryRow.parseAll("set-100").get(0);
 
     private static final int FIRST_WARM_UP_FACTOR = 2;
 
-    /** The window of a cold row is longer, because its servers speed up during it. */
+    /**
+     * The factor by which the measurement window is longer for newly started (cold) servers, which speed up during the
+     * measurement.
+     */
     private static final int COLD_WINDOW_FACTOR = 3;
 
     private final BenchmarkOptions options;

@@ -50,7 +50,10 @@ record WarmUp(Duration window, int windowsMax) {
         }
     }
 
-    /** Returns the microseconds used by live threads. A compiler thread that has ended had little work. */
+    /**
+     * Returns the CPU time, in microseconds, that compiler threads used between two readings. Ignores threads that have
+     * ended, because the JVM ends only compiler threads that have little work.
+     */
     static double spent(Map<Path, Double> before, Map<Path, Double> after) {
         return after.entrySet().stream()
                 .mapToDouble(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0.0))

@@ -35,7 +35,7 @@ final class WatchFanOut {
             WatchFanOut fanOut = new WatchFanOut(target, watchers, sockets.open(target.address(0)), selector);
             for (int number = 0; number < watchers; number++) {
                 ClientSocket socket = sockets.open(target.address(number));
-                // Use a write, which ensures that this session's server has the znode.
+                // Send one create through each server. When it completes, that server is certain to have the znode.
                 if (number < target.addresses().size()) {
                     socket.create(WATCHED);
                 }

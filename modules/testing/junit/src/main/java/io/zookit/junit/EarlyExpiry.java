@@ -25,7 +25,7 @@ final class EarlyExpiry implements SessionExpiry {
     private final ServerClock clock;
     /** The sessions that this server tracks, each with a future that completes when the session is removed. */
     private final Map<Long, CompletableFuture<Void>> ends = new ConcurrentHashMap<>();
-    /** The sessions whose removal a test is waiting for, whichever server tracks them. */
+    /** The futures of tests that are waiting for a session to close, including sessions that another server tracks. */
     private final Map<Long, CompletableFuture<Void>> farewells = new ConcurrentHashMap<>();
     /** Completes in the server's first cycle, in which it starts tracking the sessions from before a restart. */
     private final CompletableFuture<Void> begun = new CompletableFuture<>();

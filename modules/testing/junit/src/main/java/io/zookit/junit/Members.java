@@ -88,7 +88,7 @@ final class Members implements Servers {
         return network;
     }
 
-    /** Waits until a member serves clients. Returns immediately if it is not part of a reachable majority. */
+    /** Waits until a member serves clients. Returns immediately if the member is not part of a reachable majority. */
     void awaitServing(ZookitMember member) {
         Polling.await(
                 () -> !isWithMajority(member) || member.role() != Role.LOOKING, () -> member + " has found no leader");

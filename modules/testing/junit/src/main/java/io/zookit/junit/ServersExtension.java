@@ -56,7 +56,7 @@ abstract class ServersExtension<T extends Servers>
 
     /**
      * Records the end of a test class or test, and stops the servers after the last one. JUnit may also report the end
-     * of one whose start was never recorded.
+     * of a test class or test whose start was never recorded.
      */
     final synchronized void end(String what) {
         if (goingOn.remove(what) && goingOn.isEmpty()) {

@@ -31,7 +31,10 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     private boolean reads = true;
     private boolean closing;
     private boolean closed;
-    /** The bytes that the client has not read. A client reads either everything immediately or nothing. */
+    /**
+     * The bytes that the client has not read. A simulated client either reads all output immediately or never reads
+     * any.
+     */
     private long unreadBytes;
 
     ClientLink(

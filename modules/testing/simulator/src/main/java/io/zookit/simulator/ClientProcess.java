@@ -29,7 +29,7 @@ final class ClientProcess implements ClientEnvironment {
     private static final long PREEMPTION_MICROS_MAX = 30_000;
     private static final long SWITCH_MICROS_MAX = 200;
     private static final long RECONNECT_MICROS_MAX = 80_000;
-    /** Longer timeouts never elapse in a run. */
+    /** The longest timeout that is scheduled. Longer timeouts would never elapse within a run. */
     private static final long TIMEOUT_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
     private final World world;
@@ -102,7 +102,10 @@ final class ClientProcess implements ClientEnvironment {
         pausedUntilMicros = Math.max(pausedUntilMicros, nowMicros() + micros);
     }
 
-    /** Delays everything in one direction of the current connection. If the client gives up first, incoming packets are lost and outgoing ones are late. */
+    /**
+     * Delays everything in one direction of the current connection. If the client closes the connection before the
+     * delay ends, delayed incoming packets are lost, and delayed outgoing packets still reach the server.
+     */
     void stall(boolean outgoing, long micros) {
         if (socket != null) {
             Direction direction = outgoing ? socket.outgoing : socket.incoming;
@@ -171,7 +174,10 @@ final class ClientProcess implements ClientEnvironment {
         }
     }
 
-    /** Runs an event in this process. After a pause, overdue events run in random order; those that need an order take their work from a queue. */
+    /**
+     * Schedules an event in this process. After a pause, overdue events run in random order. Work that must stay in
+     * order is therefore kept in a queue, and each event takes the next item from that queue.
+     */
     private void post(long delayMicros, Runnable event) {
         world.agenda.in(delayMicros, () -> {
             if (dead) {
@@ -225,7 +231,8 @@ final class ClientProcess implements ClientEnvironment {
         Socket opened = new Socket(world.network.connect(machine, server.machine()));
         socket = opened;
         opened.connection.dialerHears(opened);
-        // Servers send undecoded bytes to this client number.
+        // Use the client number for which the simulated servers send raw protocol bytes, because the production client
+        // decodes them itself.
         process.enter(() -> process.replica().accept(FollowingClient.NUMBER, opened.connection));
         session.connected(nowMillis());
         post(timeoutMillis * 1_000L / 2, () -> {

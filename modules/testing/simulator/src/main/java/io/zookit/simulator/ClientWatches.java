@@ -54,8 +54,8 @@ final class ClientWatches {
     }
 
     /**
-     * Returns the request that restores the watches on a new connection. A watch on a nonexistent znode may miss one
-     * that was created and deleted in between.
+     * Returns the request that restores the watches on a new connection. A watch on a nonexistent znode need not fire
+     * if the znode was created and deleted again while the client was disconnected.
      */
     ClientFrame.Rewatch bringAlong(long lastZxid) {
         List<String> data = new ArrayList<>();

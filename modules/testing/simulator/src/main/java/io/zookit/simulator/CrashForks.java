@@ -93,9 +93,10 @@ final class CrashForks {
     }
 
     /**
-     * Checks that the voters that are not ahead of the candidate do not form a quorum of its current and proposed
-     * memberships. A server with a newer membership reports it in its votes, and a leader with an older one rejects
-     * that server.
+     * Checks that a candidate that lacks a committed transaction cannot be elected. A voter could support the candidate
+     * if neither its history nor its membership is newer than the candidate's. (A server reports a newer membership in
+     * its votes, and a leader with an older membership rejects that server.) These voters must not form a quorum. If
+     * the candidate has a pending reconfiguration, a quorum must cover both its current and its proposed membership.
      */
     private void mustNotBeElected(
             long id, StoredDataView candidate, Map<Long, StoredDataView> voters, StoredTxn missing) {

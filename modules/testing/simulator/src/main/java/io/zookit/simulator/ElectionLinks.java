@@ -71,8 +71,8 @@ final class ElectionLinks {
     }
 
     /**
-     * Converts a vote for a server that ignores the data of others while it has a leader: the vote becomes a plain
-     * query.
+     * Hides the sender's data from a server that already has a leader, by setting the zxid and epoch of a LOOKING vote
+     * to 0. Returns all other votes unchanged.
      */
     private ElectionNotification withoutData(ElectionNotification vote) {
         return process.node().state() == PeerState.LOOKING || vote.state() != PeerState.LOOKING
@@ -130,7 +130,10 @@ final class ElectionLinks {
         }
     }
 
-    /** Reconnects at the request of a server with a lower id, which no longer has the previous link. */
+    /**
+     * Reconnects at the request of a server with a lower id. The request shows that the server has lost the previous
+     * link.
+     */
     private void dialBack(long peer) {
         Link former = links.remove(peer);
         if (former != null) {

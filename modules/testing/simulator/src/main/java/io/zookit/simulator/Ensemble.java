@@ -21,8 +21,8 @@ final class Ensemble {
     static final long LOG_IDLE_MILLIS_MAX = TICK_MILLIS * (SYNC_LIMIT_TICKS + 2);
 
     /**
-     * A server that stays LOOKING backs off its notifications. The limit is scaled to the short ticks, or the server
-     * would discover the recovery too late.
+     * The bounds of the backoff between the election notifications of a LOOKING server. They are scaled down to match
+     * the short ticks; otherwise a server would notice too late that the ensemble has recovered.
      */
     private static final int NOTIFICATION_MILLIS_MIN = 200;
 

@@ -22,13 +22,22 @@ public final class Failovers {
     private static final int MIXED_PERCENT = 20;
     private static final long TRANSFER_INTERVAL_MICROS_MAX = 1_500_000;
 
-    /** Less than the earliest reaction of the sync limit, which is the limit less one ping interval. */
+    /**
+     * The time within which the ensemble must react to a lost leader. It is too short for {@code syncLimit} to be the
+     * cause of the reaction, because that timeout fires at most one ping interval early.
+     */
     private static final long REACTION_MICROS_MAX = 1_000L * Ensemble.TICK_MILLIS * (Ensemble.SYNC_LIMIT_TICKS - 1);
 
-    /** On slower networks, a few delayed messages take as long as the sync limit. */
+    /**
+     * The highest network latency at which the reaction time is tested. On slower networks, a few delayed messages take
+     * as long as the sync limit.
+     */
     private static final long LATENCY_MICROS_MAX = 1_000;
 
-    /** Longer than most session timeouts, so that the successor expires sessions while the old leader is away. */
+    /**
+     * The time for which the old leader is frozen or isolated. It exceeds most session timeouts, so that the new leader
+     * expires sessions before the old one returns.
+     */
     private static final long ABSENCE_MICROS = 2_500_000;
 
     private final World world;

@@ -30,7 +30,7 @@ final class FollowingClient {
     private static final long PAUSE_MICROS = 25_000;
     private static final int SESSION_MILLIS = 3_000;
     private static final int AWAY_MILLIS_MAX = 1_500;
-    /** No simulated epoch has this many transactions. */
+    /** The counter of a zxid that this ensemble never committed. No simulated epoch has this many transactions. */
     private static final long FOREIGN_COUNTER = 1_000_000_000;
 
     private final World world;
@@ -102,7 +102,7 @@ final class FollowingClient {
         }
     }
 
-    /** Replaces the stream, within the session, by one that resumes from a zxid that this client has not seen. */
+    /** Replaces the stream with one that resumes from a zxid that this client has not seen. Keeps the session. */
     private void replace(ChangeStream current) {
         current.close();
         long committed = world.checkers.history().lastZxid();

@@ -51,7 +51,7 @@ final class KeeperClient {
         this.world = world;
         this.number = number;
         this.checker = checker;
-        // It shares a machine with a standard client, and therefore that client's network faults.
+        // Run on the machine of a standard client, so that the same network faults affect both.
         machine = world.options.servers() + number % Math.max(1, world.options.clients());
         identity = Access.identity(number);
         chance = world.chance.named("keeper client " + number);

@@ -37,7 +37,10 @@ final class KeeperScenario {
         }
     }
 
-    /** Returns whether a run has this scenario. Most do not, so that it takes few steps from the other workloads. */
+    /**
+     * Returns whether a run has this scenario. Most runs do not, so that the other workloads keep most of the
+     * simulation steps.
+     */
     static boolean isPartOf(SimulationOptions options) {
         return options.seed() >= FIRST_SEED && options.seed() % SEED_INTERVAL == 0;
     }

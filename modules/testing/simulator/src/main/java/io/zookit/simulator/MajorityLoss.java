@@ -29,7 +29,9 @@ final class MajorityLoss {
     private static final long SESSION_MICROS_MAX = 800_000;
     private static final int SESSION_TIMEOUT_MILLIS = 1_000;
 
-    /** The time by which all servers have started and none ignores the others' data any longer. */
+    /**
+     * The time by which all servers have started, and every server has stopped ignoring the data in the others' votes.
+     */
     static final long OVER_MICROS = LATER_MICROS_MAX + 2_000_000;
 
     private final World world;
@@ -89,7 +91,10 @@ final class MajorityLoss {
         }
     }
 
-    /** Returns whether a second history may exist, so that zxids cannot show whether the data is back. */
+    /**
+     * Returns whether clients open sessions on the empty servers. That may start a second history, so comparing zxids
+     * cannot show whether the original data was recovered.
+     */
     boolean opensSessions() {
         return opensSessions;
     }

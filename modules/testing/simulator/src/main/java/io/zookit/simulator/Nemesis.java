@@ -97,8 +97,9 @@ final class Nemesis {
     }
 
     /**
-     * Erases a server's data. Its vote matters most if few servers had a transaction, so another server is sometimes
-     * isolated first and made slow to catch up.
+     * Erases a server's data. The wiped server's vote is most dangerous when few other servers have a transaction that
+     * it lost. To create that case, this method sometimes isolates another server first, and then slows that server's
+     * links so that it catches up late.
      */
     private void wipe(SimulatedServer victim) {
         SimulatedServer behind = losses.of(world.servers);
@@ -160,7 +161,10 @@ final class Nemesis {
         }
     }
 
-    /** A pending write would block all later responses, so some of the leader's clients go idle first. */
+    /**
+     * Makes some of the leader's clients idle, and isolates the leader after a delay. Idle clients are needed to test
+     * the responses of an isolated leader, because a pending write would block all later responses to its client.
+     */
     private void cutOffLeaderSoon() {
         for (SimulatedClient client : clients) {
             if (client.server() != 0 && world.server(client.server()).leads() && chance.coin()) {
@@ -199,8 +203,9 @@ final class Nemesis {
     }
 
     /**
-     * Blocks one direction on the path of a client's requests: to its server, from its server, or from there to the leader. The client then abandons
-     * the connection. The block ends before the members time out, often just after the leader has died.
+     * Delays a client's requests by blocking one direction of one link: client to server, server to client, or server
+     * to leader. The client then abandons the connection. The block ends before the members time out, often just after
+     * the leader has been crashed.
      */
     private void strandRequests(SimulatedClient client) {
         SimulatedServer leader = world.servers.stream()
@@ -244,7 +249,8 @@ final class Nemesis {
         }
         boolean cuts = chance.coin();
         world.agenda.in(chance.duration(10_000, 1_000_000, APART_MICROS_MAX), () -> {
-            // If the fault phase has ended, so has this partition, and cutting a connection now would be a new fault.
+            // Do not cut connections after the fault phase. The partition has already healed then, so a cut would be a
+            // new fault.
             if (cuts && !world.healed) {
                 world.network.cutBetween(chance.below(machines), chance.below(machines));
             }

@@ -288,7 +288,8 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         int start = (int) ((long) state.length * (part - 1) / SNAPSHOT_PARTS);
         int end = (int) ((long) state.length * part / SNAPSHOT_PARTS);
         connection.send(dialer, new Item(null, Arrays.copyOfRange(state, start, end)));
-        // Random faults rarely break a connection at this point, where the learner has a partial history.
+        // Sometimes break the connection deliberately while the learner has a partial history, because random faults
+        // rarely hit this point.
         boolean breaks = !world.healed && world.options.faults().contains(Fault.CUT);
         if (breaks && chance.percent(SNAPSHOT_CUT_PERCENT)) {
             connection.cut(chance);

@@ -63,7 +63,10 @@ final class RecipeApplication {
         INVALID_WRITE
     }
 
-    /** The naming schemes of other libraries. A run uses one, because they do not exclude each other. */
+    /**
+     * The znode naming schemes of other libraries' locks. Each run uses only one scheme, because locks of different
+     * libraries do not exclude each other.
+     */
     enum ForeignLock {
         KAZOO("__lock__", "__rlock__"),
         CURATOR_READ_WRITE("__WRIT__", "__READ__"),
@@ -109,7 +112,10 @@ final class RecipeApplication {
         return process;
     }
 
-    /** Returns whether the final lock and lead were acquired and the listener has the newest configuration. */
+    /**
+     * Returns whether the application has acquired the lock and won the election after the fault phase, and its
+     * listener has the newest configuration.
+     */
     boolean isSettled() {
         ReferenceTree.Znode newest = world.checkers.reference().at(CONFIGURATION, Long.MAX_VALUE);
         return settled && follower != null && newest != null && follower.version == newest.version();
@@ -156,7 +162,10 @@ final class RecipeApplication {
         }
     }
 
-    /** Returns false after a failure that faults can cause. */
+    /**
+     * Runs a recipe call. Returns false if it fails with an error that injected faults can cause, and rethrows any
+     * other error.
+     */
     private boolean attempt(SimulatedThread.Body call) throws InterruptedException {
         try {
             call.run();
@@ -170,7 +179,10 @@ final class RecipeApplication {
         }
     }
 
-    /** The recipes create the znodes of the election and the numbers themselves. */
+    /**
+     * Creates the initial znodes, except for those of the election and the number generator, which the recipes create
+     * themselves.
+     */
     private void createZnodes() {
         CompletableFuture<?> created = client.multi(List.of(
                 new Change.Create("/recipes", null),
@@ -178,7 +190,8 @@ final class RecipeApplication {
                 new Change.Create(QUEUE, null),
                 new Change.Create(CONFIGURATION, bytes("0")),
                 new Change.Create(COPIED_QUEUE, null),
-                // This create takes number 0, and the marker of a put takes 1.
+                // Provoke a name collision. This create consumes sequence number 0 and the marker znode of the next put
+                // consumes 1, so that put's item gets number 2, which already exists.
                 new Change.Create(COPIED_QUEUE + "/item-0000000002", null)));
         try {
             await(created);
@@ -253,7 +266,7 @@ final class RecipeApplication {
             }
             await(client.delete(own.path(), Client.ANY_VERSION));
         } catch (ClientException failure) {
-            // The simplest way to leave no znode behind.
+            // The lock znode may still exist. Closing the session is the simplest way to delete it.
             closeSession();
         }
     }
@@ -276,7 +289,10 @@ final class RecipeApplication {
         }
     }
 
-    /** The holder stays registered after its release, until the next one replaces it: it must not be certain then. */
+    /**
+     * Registers a holder with the checker and simulates work while it holds the resource. The holder stays registered
+     * until the next call, so that the checker can verify that it is no longer certain after the release.
+     */
     private void work(Holder next) {
         if (holder != null) {
             checker.remove(holder);
@@ -403,7 +419,8 @@ final class RecipeApplication {
                                 + (running ? " during another listener call" : " after version " + version));
             }
             running = true;
-            // A listener takes time. On the callback thread, that would delay only the other callbacks.
+            // Simulate a slow listener, but only on the application thread. On the callback thread, sleeping would
+            // merely delay the other callbacks.
             if (process.isApplicationThread()) {
                 process.sleep(WORK_MICROS_MAX);
             }

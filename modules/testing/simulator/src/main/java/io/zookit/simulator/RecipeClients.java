@@ -15,7 +15,10 @@ import java.util.List;
 final class RecipeClients {
     static final int TRACE_ID = 106;
 
-    /** Lower seeds run without recipes, so that a change to a recipe does not alter the runs that are recorded for server mutants. */
+    /**
+     * The first seed that can include recipes. Lower seeds run without them, so that a change to a recipe does not
+     * alter the runs that are recorded for server mutants.
+     */
     private static final long FIRST_SEED = 10_000;
 
     private static final int PERCENT = 25;

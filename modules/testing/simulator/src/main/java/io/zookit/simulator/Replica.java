@@ -90,7 +90,10 @@ final class Replica {
         }
     }
 
-    /** Returns a random source whose long values, which salt the pipeline's hash tables, depend on the given salt. */
+    /**
+     * Returns a random source that mixes the salt into its long values only. The pipeline seeds its hash tables with
+     * those values, so the salt changes the hash order but no other random choice.
+     */
     private static Random dice(long seed, long salt) {
         return new Random(seed) {
             private static final long serialVersionUID = 1L;

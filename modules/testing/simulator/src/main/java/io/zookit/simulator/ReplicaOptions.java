@@ -22,7 +22,10 @@ final class ReplicaOptions {
     private static final int SESSION_MILLIS_MAX = 10_000;
     private static final int HANDSHAKE_MILLIS = 2_000;
     private static final int SNAPSHOTS_RETAINED = 2;
-    /** Holds about ten changes, so that clients sometimes resume too late. */
+    /**
+     * The size of the buffer of recent changes. It holds only about ten changes, so that a change stream sometimes
+     * resumes after the changes that it needs were discarded.
+     */
     private static final int CHANGES_BYTES_MAX = 1 << 8;
 
     private static final int SWEEP_MILLIS = 60_000;

@@ -44,7 +44,10 @@ final class ServerProcess implements StorageListener {
     private final Deque<Runnable> events = new ArrayDeque<>();
     /** The pipeline's requests to the member during the current cycle. */
     private final Deque<Runnable> requests = new ArrayDeque<>();
-    /** Whether the member and the pipeline signal the end of each cycle, and then continue on the same thread. */
+    /**
+     * Whether the ZAB member and the pipeline notify each other at the end of each cycle, so that the other's pending
+     * work runs on the same thread. Chosen at random for each process.
+     */
     private final boolean tellsOfRounds;
 
     private @Nullable ZabNode node;
@@ -192,8 +195,8 @@ final class ServerProcess implements StorageListener {
     }
 
     /**
-     * Returns the newest zxid before the last written batch. The storage may not record whether that batch was ever
-     * durable.
+     * Returns the newest zxid before the last written batch. The last batch is excluded because the storage may have no
+     * record that it was ever durable.
      */
     long settledZxid() {
         return settledZxid;
@@ -204,7 +207,8 @@ final class ServerProcess implements StorageListener {
     public void cutBegins(long zxid) {
         promiseCeiling = zxid;
         promisedZxid = Math.min(promisedZxid, zxid);
-        // The files that prove the durability of their predecessors may be deleted first.
+        // The existence of a later log file proves that the earlier files are durable. Truncation may delete the later
+        // files first, so no zxid is provably durable any more.
         settledZxid = 0;
     }
 
@@ -218,7 +222,8 @@ final class ServerProcess implements StorageListener {
             promiseCeiling = Long.MAX_VALUE;
             promisedZxid = zxid;
             replica.cut(zxid);
-            // Discarding a history cuts twice in one piece of work, and only the last result remains.
+            // Discarding a history truncates the log twice in one disk task. Check only the last truncation, because it
+            // supersedes the first.
             if (cut == cuts) {
                 world.checkers.tell(checker -> checker.truncated(server, zxid));
             }
@@ -404,7 +409,8 @@ final class ServerProcess implements StorageListener {
         if (!dead && paused) {
             paused = false;
             awakeSinceMicros = world.agenda.nowMicros();
-            // The pause may have begun just after the process read the clock, so that it continues with a stale time.
+            // The pause may have begun just after the process read the clock, in which case the process resumes with a
+            // stale time.
             if (chance.coin()) {
                 events.addFirst(() -> member.tick(nowMillis()));
             }

@@ -53,7 +53,7 @@ final class SimulatedClient {
     private int lastXid;
     private long silentUntilMicros;
 
-    /** Until then it only pings, like the holder of a lock. */
+    /** The time until which the client sends only pings, like the holder of a lock. */
     private long idleUntilMicros;
 
     private long lastServer;
@@ -63,8 +63,8 @@ final class SimulatedClient {
     /**
      * An outstanding operation.
      *
-     * @param begin the time of the request or, for a read after a sync, of the sync
-     * @param floor the newest zxid that any client had received by then
+     * @param begin the time at which the request was sent; for a read after a sync, the time at which the sync was sent
+     * @param floor the newest zxid that any client had received when the operation began
      * @param latest whether it is a read that must see the latest state
      */
     private record Asked(int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
@@ -75,7 +75,7 @@ final class SimulatedClient {
         this.ledger = ledger;
         machine = world.options.servers() + number;
         chance = world.chance.named("client " + number);
-        // A read-only client behaves differently only on a deposed leader.
+        // A client that only reads is useful only for testing a deposed leader, so include one only with that fault.
         boolean readsOnly = number == 1 && world.options.faults().contains(Fault.OLD_LEADER);
         workload = new Workload(number, readsOnly, world.chance.named("workload " + number));
         timeoutMillis = (int) chance.between(500, 2_000);
@@ -316,7 +316,7 @@ final class SimulatedClient {
         world.checkers.leases().responded(sessionId, current.openedMicros, timeoutMillis);
         current.connection.send(true, watches.bringAlong(lastZxid));
         if (!retired && chance.coin()) {
-            // Like an application that checks whether its interrupted write took effect.
+            // Read the private znode, as an application would to find out whether its interrupted write took effect.
             ask(current, workload.privateRead());
         }
     }

@@ -132,8 +132,8 @@ final class SimulatedServer implements ServerView {
     }
 
     /**
-     * The storage's clock. It may run fast, so that a small log file appears to last as long as one a thousand times
-     * larger.
+     * The storage's clock. It may run faster than simulated time. To the storage, a small simulated log file then
+     * appears to take as long to fill as a real file a thousand times larger.
      */
     private record StorageClock(SkewedClock clock, int pace) implements ServerClock {
         @Override
@@ -226,7 +226,7 @@ final class SimulatedServer implements ServerView {
     }
 
     /**
-     * Called when a synchronization starts. Sometimes interrupts that of a wiped server, because partial
+     * Called when a synchronization starts. Sometimes interrupts the synchronization of a wiped server, because partial
      * synchronization is the critical case and random faults rarely cause it.
      */
     void synchronisationBegins() {
@@ -266,9 +266,9 @@ final class SimulatedServer implements ServerView {
     }
 
     /**
-     * Returns whether the server's vote claims that it holds the committed data. A wiped server makes no such claim,
-     * even after starting an epoch with another empty server: that leader steps down when it discovers a server with
-     * data.
+     * Returns whether the server's vote claims that it holds the committed data. A wiped server makes no such claim
+     * until it has been synchronized. This holds even if it has started an epoch with another empty server, because the
+     * leader of that epoch steps down when it discovers a server with data.
      */
     boolean votesWith(StoredDataView left) {
         return !wiped || !(left.lastZxid() == 0 || left.isUnsynced());
@@ -387,7 +387,7 @@ final class SimulatedServer implements ServerView {
     public Epochs durableEpochs() {
         Epochs least = afterCrash(CrashMode.LOSES_ALL, chance).epochs();
         if (disk.isForced()) {
-            // Every other power loss has the same result.
+            // All data is forced to disk, so every kind of power loss leaves the same epochs.
             return least;
         }
         Epochs torn =

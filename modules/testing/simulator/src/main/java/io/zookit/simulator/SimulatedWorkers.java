@@ -186,7 +186,8 @@ final class SimulatedWorkers implements Workers {
                 return;
             }
             try {
-                // Partial catch-up is the critical case, so a server that lost its data gets small batches.
+                // Give small batches to a server that lost its data, so that faults can occur while it has only partly
+                // caught up.
                 boolean isShort = server.hasLostData() || chance.percent(SHORT_BATCH_PERCENT);
                 left = isShort ? 1 + chance.below(SHORT_BATCH) : BATCH_MAX;
                 poller.poll((event, sequence, endOfBatch) -> {

@@ -121,7 +121,8 @@ public final class Simulation {
         }
         recipes.afterStep();
         if (majorityLost) {
-            // A quorum has already lost its data, so a further power loss could leave it with none.
+            // Skip the crash checks. A majority has already lost its data, so another power loss could legitimately
+            // lose the last copy.
             return;
         }
         if (steps % FORK_EVERY == 0) {
@@ -165,7 +166,8 @@ public final class Simulation {
     /** In some runs, makes the leader silent, which must be detected within the heartbeat timeout (L10). */
     private void loseLeader() {
         if (failovers.losesLeader()) {
-            // Each earlier partition heals the whole network when its time is up.
+            // Wait until all scheduled partitions have expired. Each one heals the whole network when it expires, which
+            // would also end the leader's isolation.
             runFor(Nemesis.APART_MICROS_MAX);
             heal();
             failovers.loseLeader(this::runFor);
@@ -203,8 +205,8 @@ public final class Simulation {
         clients.forEach(SimulatedClient::leave);
         follower.leave();
         keeper.leave();
-        // A server that has just synchronized must first record that. Until then it does not vote, and it may be the
-        // only server with data.
+        // Give a newly synchronized server time to record that durably. Until then it does not vote, and after the wipe
+        // it may be the only server with data.
         runFor(SETTLING_MICROS);
         rest();
         majorityLoss.begin();
@@ -265,8 +267,8 @@ public final class Simulation {
 
     /**
      * Returns whether a non-voter must wait for a later epoch, because it accepted an epoch from a server that never
-     * became leader. A leader steps down for a voter in this state, but not for other servers, or a removed server
-     * could depose it.
+     * became leader. A leader steps down if a voter is in this state, but not if a non-voter is; otherwise a removed
+     * server could depose the leader.
      */
     private boolean isLeftOut(SimulatedServer server) {
         ServerProcess process = server.process();

@@ -23,8 +23,8 @@ final class StalledReaders {
     private static final int PARTS = 60;
 
     /**
-     * The allowance above the global limit on unread bytes: each client's small responses, which are not counted, and
-     * the last large one.
+     * The number of unread bytes by which a server may exceed its global limit. It covers each client's small
+     * responses, which the limit does not count, and the last large response.
      */
     static final long BYTES_MAX = (CLIENTS + 2) * (32L << 10);
 

@@ -47,7 +47,7 @@ public abstract class AuthSchemeContract {
     private static final int THREADS = 4;
     private static final int ROUNDS = 50;
     private static final int WAIT_SECONDS = 60;
-    /** The minimum length of credentials that are unlikely to appear in a message by chance. */
+    /** The minimum length of credentials that messages are searched for. Shorter ones could appear by chance. */
     private static final int TELLING_BYTES = 4;
 
     private final StartedPlugins living = new StartedPlugins();
@@ -174,7 +174,10 @@ public abstract class AuthSchemeContract {
         }
     }
 
-    /** The server reads the name before it starts a scheme, and also closes schemes that it never started. */
+    /**
+     * Checks the scheme's lifecycle. A server reads the name before it starts a scheme, and may close a scheme that it
+     * never started.
+     */
     @Test
     void aLifeBeginsWithTheStartAndEndsWithTheClose() throws Exception {
         AuthSchemeFixture fixture = fixture();
@@ -325,7 +328,8 @@ public abstract class AuthSchemeContract {
     }
 
     /**
-     * Reduces a step to a comparable value. The lifetime of an identity is a callback, which has no useful equality.
+     * Converts a step to a value that can be compared with {@code equals}. Omits the validity condition of the
+     * identities, because that is a callback.
      */
     private static Object comparable(AuthStep step) {
         return step instanceof AuthStep.Identities proved ? proved.ids() : step;

@@ -23,7 +23,8 @@ class CallCount {
     }
 
     /**
-     * The breakpoint at which {@link SuspendableProcess} suspends the process to simulate power loss after a durable call.
+     * The breakpoint at which {@link SuspendableProcess} suspends the process to simulate power loss after a call that
+     * guarantees durability.
      */
     void promised() {}
 

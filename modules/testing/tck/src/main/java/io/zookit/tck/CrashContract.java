@@ -174,7 +174,7 @@ public abstract class CrashContract {
         try {
             storage.close();
         } catch (StorageException e) {
-            // The disk is gone.
+            // Closing may fail, because the simulated disk has failed.
         }
     }
 
@@ -201,7 +201,8 @@ public abstract class CrashContract {
             storage.open();
             workload.run(storage, STEPS);
             storage.close();
-            // Deletion and truncation succeed on a full disk. If the last call was one of them, the next write fails.
+            // Deletion and truncation succeed on a full disk, so the workload may have ended without a failure. In that
+            // case, this additional write must fail.
             openOn(disk).values().put("epoch", new byte[10]);
         });
         closeQuietly(storage);

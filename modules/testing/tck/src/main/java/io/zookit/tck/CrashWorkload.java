@@ -141,7 +141,10 @@ final class CrashWorkload {
         return new PersistedStat(i, i, i, i, i, i, i, i, i);
     }
 
-    /** Verifies that all durable data is present and that nothing unwritten is, then updates the model to match. */
+    /**
+     * Verifies that all durable data is present and that the storage holds no data that was never written, then updates
+     * the model to match.
+     */
     void verify(Storage storage) {
         verifyLog(storage);
         verifySnapshots(storage);

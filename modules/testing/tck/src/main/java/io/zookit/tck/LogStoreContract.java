@@ -121,7 +121,7 @@ public abstract class LogStoreContract extends StorageContract {
         records.append(log(), 4, 50);
         long from = 1;
         for (long next : new long[] {7, NEXT_EPOCH + 2, 2 * NEXT_EPOCH + 1, 2 * NEXT_EPOCH + 9}) {
-            // The next epoch begins with its first transaction.
+            // The first transaction of a new epoch does not create a gap. Every other zxid in this list does.
             from = next == 2 * NEXT_EPOCH + 1 ? from : next;
             records.append(log(), next, 50);
             records.append(log(), next + 1, 50);
@@ -137,7 +137,10 @@ public abstract class LogStoreContract extends StorageContract {
         records.assertIn(log());
     }
 
-    /** A log may report a shorter contiguous history than it has, but never a longer one. */
+    /**
+     * Asserts that the log reports no gap-free history before the given zxid. It may report a shorter gap-free history
+     * than it really has.
+     */
     private void assertUnbrokenFrom(long oldest) {
         long told = log().unbrokenFrom();
         assertTrue(
@@ -395,7 +398,8 @@ public abstract class LogStoreContract extends StorageContract {
     @Test
     void aDamagedRecordIsNeverServedAndNeverCutAway() {
         needs(StorageCapability.DAMAGE);
-        // Corrupt a record far from the end, because a store that rewrites its last block would repair it there.
+        // Corrupt a record far from the end, because a store that rewrites its last block would overwrite corruption in
+        // that block.
         records.write(log(), 1, 20, 1000);
         fixture().damage(LogRecords.record(10, 1000));
         assertThrows(CorruptStorageException.class, () -> {

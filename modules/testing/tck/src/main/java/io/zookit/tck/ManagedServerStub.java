@@ -24,7 +24,10 @@ import java.util.function.Consumer;
  */
 final class ManagedServerStub implements WatchedServer, StateAccess {
     private static final long VALUE = 48_611;
-    /** Occurs in the metrics, health results and command results of a serving server. */
+    /**
+     * A string that this stub includes in its metrics, health results and command results while it is serving, so that
+     * a test can search the plugin's output for it.
+     */
     static final String MARKER = Long.toString(VALUE);
 
     enum Phase {

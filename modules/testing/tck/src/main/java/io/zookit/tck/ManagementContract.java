@@ -116,7 +116,7 @@ public abstract class ManagementContract {
         assertEquals(List.of(), server.dataAccesses(), "Calls of StateAccess although clearance was never granted");
     }
 
-    /** Any client can request pages at any point in the plugin's lifecycle. */
+    /** Checks requests for unknown pages, which a client can send at any point in the plugin's lifecycle. */
     @Test
     void pagesRejectAnUnknownPathBeforeStartAndAfterClose() {
         ManagementPlugin plugin = create();

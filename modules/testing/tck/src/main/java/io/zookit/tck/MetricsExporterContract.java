@@ -45,7 +45,7 @@ public abstract class MetricsExporterContract {
     private static final int ERROR_MIN = 400;
     /** The number of initial queries for which the server has no metrics. */
     private static final int UNANSWERED = 2;
-    /** Enough for an exporter that sends each metric separately. */
+    /** The maximum number of outputs that a test reads. It allows for an exporter that sends each metric separately. */
     private static final int EXPORTS_MAX = 100;
 
     private static final List<Metric> METRICS = List.of(
@@ -179,7 +179,10 @@ public abstract class MetricsExporterContract {
         assertTold(start(busy), List.of("first_gauge"));
     }
 
-    /** Any client can request pages at any point in the plugin's lifecycle. */
+    /**
+     * Checks that the exporter's pages handle any request, which a client can send at any point in the plugin's
+     * lifecycle.
+     */
     @Test
     void thePagesItHasAnswerAlwaysAndWhateverIsAsked() {
         MetricsExporter exporter = PluginUnderTest.create(provider(), settings());

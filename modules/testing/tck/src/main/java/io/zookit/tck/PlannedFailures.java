@@ -57,8 +57,8 @@ final class PlannedFailures {
     }
 
     /**
-     * Counts a file force. If it is the one that must fail, returns the random source that selects the lost data;
-     * otherwise returns {@code null}.
+     * Counts a call that forces a file to disk. If this call is planned to fail, returns the random source that selects
+     * which data is lost; otherwise returns {@code null}.
      */
     @Nullable
     Random nextForce() {

@@ -27,7 +27,10 @@ final class PowerLossDirectory implements Closeable {
     /** A file, with a private link that keeps it alive if the process deletes it. */
     private record SeenFile(Path shelf, byte[] durable) {}
 
-    /** A directory. The first listing is the forced one, and the others were observed since. */
+    /**
+     * A directory with its listings. The first listing is the content when the directory was last forced to disk. The
+     * others were observed after that.
+     */
     private record SeenDirectory(DirectoryStream<Path> held, List<Map<String, Long>> listings) {}
 
     private final Path root;
@@ -82,7 +85,9 @@ final class PowerLossDirectory implements Closeable {
         return inode;
     }
 
-    /** The open stream prevents reuse of the inode; {@link #close} closes it. */
+    /**
+     * Opens a directory stream, which prevents the file system from reusing the inode until {@link #close} is called.
+     */
     @SuppressWarnings("StreamResourceLeak")
     private static SeenDirectory hold(Path directory) throws IOException {
         return new SeenDirectory(Files.newDirectoryStream(directory), new ArrayList<>(List.of(Map.of())));

@@ -160,7 +160,10 @@ public abstract class ProtocolExtensionContract {
         }
     }
 
-    /** Returns what the client receives: the result, followed by the fields if it is OK. */
+    /**
+     * Runs a read and returns what the client would receive: the error code, followed by the response fields on
+     * success.
+     */
     private static List<Object> run(ExtendedRead read, SampleTree tree) {
         SampleFields response = new SampleFields(List.of());
         ErrorCode result = read.execute(tree, response);

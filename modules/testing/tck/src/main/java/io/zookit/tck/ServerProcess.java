@@ -141,7 +141,8 @@ final class ServerProcess implements AutoCloseable {
         Set<String> kinds = underTest.stream()
                 .flatMap(module -> kindsOf(module.descriptor()).stream())
                 .collect(Collectors.toSet());
-        // Several plugins of these kinds can be selected at once.
+        // A server can select several plugins of these kinds, so the plugin under test does not replace the standard
+        // ones.
         kinds.removeAll(Set.of(
                 PluginKind.AUTH.word(),
                 PluginKind.METRICS.word(),

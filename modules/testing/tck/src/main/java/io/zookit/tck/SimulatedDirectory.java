@@ -49,7 +49,7 @@ final class SimulatedDirectory {
         return current;
     }
 
-    /** Changes an entry. The change has yet to {@linkplain #reached reach} the disk. */
+    /** Changes an entry as the process sees it. The change reaches the disk only when {@link #reached} is called. */
     void change(Change change) {
         change.applyTo(current);
     }

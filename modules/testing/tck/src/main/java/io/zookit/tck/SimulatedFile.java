@@ -43,7 +43,7 @@ final class SimulatedFile {
         return count;
     }
 
-    /** Writes bytes. The change has yet to {@linkplain #reached reach} the disk. */
+    /** Writes bytes to the readable content. The change reaches the disk only when {@link #reached} is called. */
     Change write(byte[] bytes, long offset) {
         int end = (int) offset + bytes.length;
         if (offset == 0 && end >= current.length) {
@@ -59,7 +59,7 @@ final class SimulatedFile {
         return new Change(offset, bytes);
     }
 
-    /** Truncates the file. The change has yet to {@linkplain #reached reach} the disk. */
+    /** Truncates the readable content. The change reaches the disk only when {@link #reached} is called. */
     Change truncate(int length) {
         current = Arrays.copyOf(current, length);
         isShared = false;
@@ -149,7 +149,10 @@ final class SimulatedFile {
         return bytes;
     }
 
-    /** Returns the file as the next process finds it: data that reached the disk is readable, but no more durable. */
+    /**
+     * Returns the file as the next process finds it after a kill. Unforced data that reached the disk is readable, but
+     * is still not durable.
+     */
     SimulatedFile afterKill() {
         SimulatedFile copy = new SimulatedFile(durable);
         copy.current = changes.isEmpty() ? durable : withChanges();
@@ -173,7 +176,8 @@ final class SimulatedFile {
     private byte[] torn(int newLength, double keep, Random random) {
         int length = durable.length;
         if (random.nextDouble() < keep) {
-            // The length may survive in part, independently of the data.
+            // A file that has grown may end up with any length between the old and the new one, regardless of which
+            // data survives.
             int grown = newLength - length;
             length = grown <= 0 || random.nextDouble() < keep ? newLength : length + random.nextInt(grown + 1);
         }
@@ -188,7 +192,7 @@ final class SimulatedFile {
             }
         }
         for (int sector = (int) first / SECTOR_BYTES; (long) sector * SECTOR_BYTES < Math.min(end, length); sector++) {
-            // A sector reflects a prefix of the writes; it never skips one.
+            // Writes to one sector survive in order: if a write survives, so do all earlier writes to that sector.
             int applied = random.nextDouble() < keep ? changes.size() : random.nextInt(changes.size() + 1);
             for (Change change : changes.subList(0, applied)) {
                 byte[] written = change.bytes();

@@ -70,7 +70,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
         assertReadable(8, 20_000);
     }
 
-    /** Older storages do not report the completion time. */
+    /** Checks the completion time of a snapshot. A storage may report -1 instead, as older storage plugins do. */
     @Test
     void aSnapshotWasCompletedWhenItWasWrittenIfThatIsSaid() {
         long before = ServerClock.system().wallMillis() - FILE_TIME_MILLIS;

@@ -59,7 +59,10 @@ final class SuspendableProcess implements AutoCloseable {
             Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) \\S+ (\\p{XDigit}+) \\S+ (\\d+)");
 
     private static final Pattern FLAGS = Pattern.compile("flags:\\s*([0-7]+)");
-    /** {@code O_DSYNC}, which {@code O_SYNC} includes. {@code RandomAccessFile} uses them in the modes rwd and rws. */
+    /**
+     * The open flag {@code O_DSYNC}, which is also part of {@code O_SYNC}. {@code RandomAccessFile} sets these flags in
+     * the modes rwd and rws.
+     */
     private static final int WRITTEN_THROUGH = 0x1000;
 
     /** Callbacks that run while the process is suspended. */
@@ -165,7 +168,7 @@ final class SuspendableProcess implements AutoCloseable {
         String name = FORCING.getOrDefault(type.name(), PROMISED);
         for (Method method : type.methodsByName(name)) {
             if (method.isNative()) {
-                // A breakpoint cannot be set in this method.
+                // A native method cannot have a breakpoint, so suspend on method entry events of its class instead.
                 MethodEntryRequest request = machine.eventRequestManager().createMethodEntryRequest();
                 request.addClassFilter(type);
                 request.setSuspendPolicy(EventRequest.SUSPEND_ALL);

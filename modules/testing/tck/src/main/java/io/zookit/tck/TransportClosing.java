@@ -124,7 +124,7 @@ interface TransportClosing extends TransportRules {
         try {
             client.send("def");
         } catch (IOException closedAlready) {
-            // This outcome is also acceptable.
+            // The transport has already closed the connection, which the contract also allows.
             client.close();
         }
         served.connection().resumeReading();

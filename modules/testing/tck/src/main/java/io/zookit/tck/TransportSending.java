@@ -83,7 +83,7 @@ interface TransportSending extends TransportRules {
         }
     }
 
-    /** Sends two numbers, then hands over between the transport's thread and the other thread. */
+    /** Sends two numbers in each step, alternating between the transport's thread and the other thread. */
     private static void pass(Connection connection, Transport transport, ExecutorService other, int step, int count) {
         if (step < count) {
             Runnable next = () -> {

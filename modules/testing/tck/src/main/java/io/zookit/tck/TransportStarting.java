@@ -101,7 +101,10 @@ interface TransportStarting extends TransportRules {
         assertTrue(String.valueOf(failure.getMessage()).contains("no-such-host.invalid"), failure.getMessage());
     }
 
-    /** The default settings provide no keys, and a transport need not support TLS at all. */
+    /**
+     * Checks that a transport refuses to start TLS and still serves plaintext clients. TLS must fail for every
+     * transport here, because the default settings provide no keys.
+     */
     @Test
     default void saysThatItCannotServeByTlsAndServesTheOthers() throws Exception {
         Transport transport = bench().transport(provider());

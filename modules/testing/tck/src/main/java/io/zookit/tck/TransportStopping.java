@@ -13,7 +13,7 @@ interface TransportStopping extends TransportRules {
     /** More than the socket buffers of both sides can hold. */
     int MORE_THAN_SOCKETS_HOLD = 24 << 20;
 
-    /** More than the socket and transport buffers together may accept before reading pauses. */
+    /** An upper bound on the bytes that the socket and transport buffers may accept before reading pauses. */
     long TAKEN_BYTES_MAX = 48L << 20;
 
     @Test
@@ -127,7 +127,7 @@ interface TransportStopping extends TransportRules {
         pipeline.awaitBatch();
         client.skip(MORE_THAN_SOCKETS_HOLD);
         awaitNothingPending(served);
-        // The client has read all, but the pipeline has not resumed.
+        // Reading must stay paused: the client has read all output, but the pipeline has not resumed reading.
         served.assertNoNote();
 
         served.connection().resumeReading();
@@ -135,7 +135,7 @@ interface TransportStopping extends TransportRules {
         pipeline.awaitBatch();
         served.connection().resumeReading();
         client.send("c");
-        // The pipeline has resumed, but the client has not read.
+        // Reading must stay paused: the pipeline has resumed reading, but the client has not read its output.
         served.assertNoNote();
         client.skip(MORE_THAN_SOCKETS_HOLD);
         served.awaitNote("c");

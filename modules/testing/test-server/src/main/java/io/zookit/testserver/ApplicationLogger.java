@@ -74,7 +74,7 @@ final class ApplicationLogger implements System.Logger {
         call(writes.get(level), arguments == null ? format : MessageFormat.format(format, arguments), null);
     }
 
-    /** Does nothing for the levels ALL and OFF, which have no method. */
+    /** Calls an SLF4J logger method. Does nothing if the method is null, as it is for the levels ALL and OFF. */
     private @Nullable Object call(@Nullable Method method, @Nullable Object... arguments) {
         try {
             return method == null ? null : method.invoke(logger, arguments);

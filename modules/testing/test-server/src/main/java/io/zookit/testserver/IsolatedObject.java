@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the object, or {@code null} for static methods
  */
 record IsolatedObject(Class<?> type, @Nullable Object target) {
-    /** One loader for all servers of the JVM, so that only the first one pays for class loading. */
+    /** The class loader that all test servers in the JVM share, so that the server's classes are loaded only once. */
     private static final ClassLoader LOADER = new ServerClassLoader();
 
     /**
@@ -63,9 +63,11 @@ record IsolatedObject(Class<?> type, @Nullable Object target) {
     }
 
     /**
-     * Calls a method with the servers' context class loader, which the threads that it starts inherit.
+     * Calls a method with the servers' class loader as the context class loader. Threads that the method starts inherit
+     * that class loader.
      *
-     * @throws IllegalStateException in place of an exception whose class the application cannot name
+     * @throws IllegalStateException if the method throws a checked exception, or an exception whose class is visible
+     *     only to the servers' class loader
      */
     @Nullable
     Object call(String name, Object... arguments) {

@@ -34,7 +34,10 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
         registerAsParallelCapable();
     }
 
-    /** The content for each resource name. Several jars can have the same name, as they do for services. */
+    /**
+     * The contents of each resource, by name. Several jars can contain a resource with the same name, such as a file in
+     * {@code META-INF/services}.
+     */
     private final Map<String, List<byte[]>> resources = new HashMap<>();
 
     ServerClassLoader() {
@@ -80,7 +83,10 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
         return name.replace('.', '/') + ".class";
     }
 
-    /** Prefers the bundled classes, because the platform class loader also finds those on the module path. */
+    /**
+     * Searches the nested jars before delegating to the platform class loader, which could otherwise return the
+     * application's copy of a class from the module path.
+     */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         List<byte[]> bundled = resources.get(classFile(name));

@@ -40,9 +40,12 @@ public final class ChangesChecker implements Checker {
     private Id identity = Id.ANYONE;
     private int next;
     private boolean complete;
-    /** The stream was resumed from another history's zxid and has not reported that yet. */
+    /** Whether the stream resumed from a zxid of another history and has not yet reported missed changes. */
     private boolean foreign;
-    /** The foreign zxid was too old for the server to check, so the differences are relative to a state that never existed here. */
+    /**
+     * Whether the stream resumed from another history's zxid that was too old for the server to recognize as foreign.
+     * The reported differences are then relative to a state that never existed in this ensemble.
+     */
     private boolean unverifiable;
 
     ChangesChecker(ReferenceTree reference) {
@@ -97,14 +100,17 @@ public final class ChangesChecker implements Checker {
         unverifiable = false;
     }
 
-    /** The client takes over from another process, which has received all changes up to a committed zxid. */
+    /**
+     * Records that the client continues the stream of another process, which had received all changes up to a committed
+     * zxid.
+     */
     public void takesOver(long zxid) {
         begins();
         adopt(zxid);
         resumes(zxid);
     }
 
-    /** The client resumes from a zxid of another history, in which every znode had other zxids. */
+    /** Records that the client resumes from a zxid of another history, in which every znode had different zxids. */
     public void resumesForeign() {
         begins();
         lists.keySet().forEach(path -> known.put(path, new Known(-1, -1)));
@@ -154,9 +160,9 @@ public final class ChangesChecker implements Checker {
     }
 
     /**
-     * The stream reports that it has missed the changes after a zxid.
+     * Checks the stream's report that it has missed the changes after a zxid.
      *
-     * @param startsOver whether it treats that zxid as one of another history
+     * @param startsOver whether the stream treats that zxid as belonging to another history
      */
     public void missed(long afterZxid, boolean startsOver) {
         if (startsOver && !foreign) {
@@ -194,7 +200,8 @@ public final class ChangesChecker implements Checker {
     }
 
     private void compare(long zxid) {
-        // For these paths, the client lists the children itself.
+        // After missed changes, a listener lists the children of these paths itself and removes the deleted znodes. Do
+        // the same for the client's copy of the tree.
         known.keySet().removeIf(path -> reference.at(path, zxid) == null && isUncertain(path));
         uncertain.clear();
         Set<String> paths = new HashSet<>(lists.keySet());

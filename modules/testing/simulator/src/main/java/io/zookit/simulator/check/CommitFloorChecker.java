@@ -40,7 +40,8 @@ final class CommitFloorChecker implements Checker {
     public void givesUpAfter(ServerView server, long zxid) {
         long floor = applied.getOrDefault(server.id(), 0L);
         if (floor < firstWriteZxid) {
-            // The server has applied only sessions, and a quorum holds them together with the first write.
+            // The server may discard a history that contains only session transactions. No data is lost, because a
+            // quorum that has the first write also has the session transactions before it.
             applied.put(server.id(), Math.min(floor, zxid));
         } else if (zxid < floor) {
             throw server.breaks(

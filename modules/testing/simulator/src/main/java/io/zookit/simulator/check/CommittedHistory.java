@@ -80,7 +80,10 @@ public final class CommittedHistory {
         return index == 0 ? 0 : txns.get(index - 1).zxid();
     }
 
-    /** Returns whether one transaction directly follows another; true if it is not known to be committed. */
+    /**
+     * Returns whether {@code next} directly follows {@code previous} in the committed history. Also returns true if
+     * {@code next} is not known to be committed.
+     */
     boolean follows(long next, long previous) {
         Integer index = indexes.get(next);
         return index == null || before(index) == previous;

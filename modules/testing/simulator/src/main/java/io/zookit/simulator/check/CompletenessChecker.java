@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Checks invariant I11: a leader has every transaction committed before its epoch. Transactions of later epochs are
- * ignored, because a delayed server may take up its leadership after a newer leader has already committed transactions.
+ * ignored, because a delayed server may start to lead only after a newer leader has already committed transactions.
  */
 final class CompletenessChecker implements Checker {
     private static final int LOOKED_AT_MAX = 64;

@@ -30,9 +30,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class RecipeChecker {
     /**
-     * The holder of a lock, a lead or a queue item.
+     * The holder of a lock, a leadership or a queue item.
      *
-     * @param certain whether the recipe would report it as certain now, even if its process is paused or has released it
+     * @param certain returns what the recipe's {@code isCertain()} would return now; it is also evaluated while the
+     *     process is paused and after the resource was released
      */
     public record Holder(String resource, boolean exclusive, long token, BooleanSupplier certain) {}
 

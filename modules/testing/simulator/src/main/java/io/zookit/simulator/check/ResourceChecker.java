@@ -7,7 +7,10 @@ import io.zookit.wire.PeerState;
  * requests. Unless a new leader is found soon, the server also disconnects its clients and removes their watches.
  */
 final class ResourceChecker implements Checker {
-    /** Allows for servers that restarted before their old links were detected as dead. */
+    /**
+     * The maximum number of links for each server. It allows for links to servers that restarted before their old links
+     * were detected as dead.
+     */
     private static final int LINKS_PER_SERVER_MAX = 12;
 
     /** The time that clients wait for the next leader, plus slack for the server's timer. */

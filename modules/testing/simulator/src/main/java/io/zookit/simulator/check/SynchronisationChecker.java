@@ -14,7 +14,7 @@ import java.util.Map;
  * history.
  */
 final class SynchronisationChecker implements Checker {
-    /** The last transaction of the history that an epoch begins with, by epoch; with an empty record when there is none. */
+    /** For each epoch, the last transaction of its initial history. The record is empty if that history is empty. */
     private final Map<Long, StoredTxn> beginnings = new HashMap<>();
 
     /** The server that started each epoch. Removed once that server leads. */
@@ -28,7 +28,10 @@ final class SynchronisationChecker implements Checker {
     /** The epoch that each server saved last. */
     private final Map<Long, Long> entered = new HashMap<>();
 
-    /** An empty server may have received a reused epoch number from other empty servers. */
+    /**
+     * Returns whether the server is empty after a majority has lost its data. Such a server is exempt from the checks,
+     * because other empty servers may have given it an epoch number that was already used.
+     */
     private boolean hasForgotten(ServerView server) {
         return server.isMajorityLost() && server.storage().lastZxid() == 0;
     }
@@ -50,8 +53,9 @@ final class SynchronisationChecker implements Checker {
     }
 
     /**
-     * A wiped server has forgotten its accepted epoch, and helps to elect a server with data if the others are not a
-     * quorum. An epoch that never had a leader can therefore start twice.
+     * Records the initial history of an epoch. After a wipe, another server may start the same epoch again if the epoch
+     * never had a leader. The reason is that a wiped server has lost its accepted epoch, and helps to elect a server
+     * with data if the other servers are not a quorum.
      */
     private void begins(ServerView server, long epoch) {
         Long beginner = beginners.get(epoch);
@@ -92,7 +96,8 @@ final class SynchronisationChecker implements Checker {
 
     @Override
     public void epochsSaved(ServerView server, long current) {
-        // Check only new epochs: a later leader may truncate this history before the next accepted epoch is saved.
+        // Check only when the current epoch changes. The epochs are also saved when the server accepts a later epoch,
+        // and by then a later leader may have truncated the current epoch's history.
         Long before = entered.put(server.id(), current);
         boolean isNew = before == null || before != current;
         if (isNew && !hasForgotten(server) && server.durableEpochs().current() == current) {
@@ -102,8 +107,8 @@ final class SynchronisationChecker implements Checker {
                 begins(server, current);
                 Long beginner = beginners.get(current);
                 if (wasWiped && (beginner == null || beginner != server.id())) {
-                    // This server or its leader was wiped. The epoch already had a leader, so this server will not
-                    // complete it.
+                    // After a wipe, this server has reused an epoch that already had a leader. It will not become the
+                    // leader of that epoch, so skip the check.
                     return;
                 }
             }

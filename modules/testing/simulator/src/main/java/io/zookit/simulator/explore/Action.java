@@ -11,7 +11,8 @@ import java.util.Locale;
  */
 record Action(Kind kind, int one, int two) {
     /**
-     * The kinds of event, each documented with its arguments. Those up to {@link #PROPOSE} are in their default order.
+     * The kinds of event, each documented with its arguments. The arguments follow the semicolon in each description.
+     * The kinds up to {@link #PROPOSE} are declared in the order in which the default schedule runs them.
      */
     enum Kind {
         /** A leader reads data to send from its disk; link, end. */

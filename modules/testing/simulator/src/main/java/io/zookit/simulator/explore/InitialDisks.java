@@ -26,8 +26,8 @@ public enum InitialDisks {
             disk(2, 2, zxid(1, 1), zxid(1, 2), zxid(2, 1)),
             disk(2, 2, zxid(1, 1), zxid(1, 2), zxid(2, 1))),
     /**
-     * Power failed when one server had a new epoch's history but had not entered the epoch, and another had only
-     * accepted it.
+     * Power failed during synchronization. One server had received the new epoch's history but had not saved the epoch
+     * as its current one. Another server had only accepted the epoch.
      */
     MID_SYNC(
             List.of(zxid(1, 1), zxid(1, 2)),

@@ -17,9 +17,9 @@ final class SmallRules {
     private final List<StoredTxn> committed;
     private final Map<Long, StoredTxn> proposed = new TreeMap<>();
     private final Map<Long, String> leaders = new TreeMap<>();
-    /** The last zxid of the history that the candidate for an epoch began with. */
+    /** For each epoch, the last zxid of the initial history that its prospective leader offered. */
     private final Map<Long, Long> offered = new TreeMap<>();
-    /** The same, for the servers that became leader. */
+    /** For each epoch that has had an established leader, the last zxid of its initial history. */
     private final Map<Long, Long> beginnings = new TreeMap<>();
 
     private final long[] promised = new long[SmallWorld.SERVERS];

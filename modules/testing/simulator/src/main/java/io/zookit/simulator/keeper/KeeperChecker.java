@@ -177,7 +177,10 @@ public final class KeeperChecker implements Checker {
         return changes;
     }
 
-    /** Removes the changes of one part from the start of the logged changes, and returns them in the logged order. */
+    /**
+     * Checks that the logged changes start with the expected changes of one operation. Removes those changes from the
+     * list, and returns them in the logged order.
+     */
     private static List<Change> take(List<Change> logged, Set<Change> expected, KeeperRequest part) {
         List<Change> first = logged.subList(0, Math.min(logged.size(), expected.size()));
         List<Change> taken = List.copyOf(first);

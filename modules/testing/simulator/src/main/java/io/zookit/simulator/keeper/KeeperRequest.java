@@ -5,7 +5,7 @@ import io.zookit.model.Stat;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
 
-/** A request of a client that uses Keeper's operations, or one part of such a request. */
+/** A request of a client that uses Keeper's operations, or one operation within a multi or multiRead. */
 public sealed interface KeeperRequest {
     /** The value of a version or a stat field that matches any value. */
     int ANY = -1;
@@ -133,7 +133,10 @@ public sealed interface KeeperRequest {
         }
     }
 
-    /** One of the four lists of children. Options that the type lacks are {@code ALL} and {@code false}. */
+    /**
+     * One of the four requests that list children. If the request type has no filter, the filter is {@code ALL}; any
+     * other option that the type lacks is {@code false}.
+     */
     record Children(Operation type, String path, boolean watch, Filter filter, boolean withStat, boolean withData)
             implements KeeperRequest {
         @Override

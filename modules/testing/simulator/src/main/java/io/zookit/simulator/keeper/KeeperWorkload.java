@@ -18,7 +18,8 @@ import java.util.List;
  * Generates the requests of one client. All clients work on one small subtree, so their requests conflict.
  *
  * <p>Arguments are chosen from a prediction: the newest committed tree plus the client's outstanding writes. Many
- * requests therefore succeed only if the server takes uncommitted proposals and earlier parts of a multi into account.
+ * requests therefore succeed only if the server takes uncommitted proposals and earlier operations of a multi into
+ * account.
  */
 public final class KeeperWorkload {
     private static final String TOP = "/t";
@@ -27,7 +28,10 @@ public final class KeeperWorkload {
     private static final int PARTS_MAX = 5;
     private static final long UNLIMITED = 0xFFFF_FFFFL;
 
-    /** Creates occur more often, so that the tree grows between recursive removes. */
+    /**
+     * The write operations to choose from. Creates are listed more often, so that the tree grows between recursive
+     * removes.
+     */
     private static final List<Operation> WRITES = List.of(
             Operation.CREATE,
             Operation.CREATE,
@@ -56,7 +60,8 @@ public final class KeeperWorkload {
     /**
      * Creates a workload.
      *
-     * @param reader an identity that every ACL allows to read, so that a change stream sees the whole subtree
+     * @param reader an identity that has read permission in every generated ACL, so that a change stream sees the whole
+     *     subtree
      */
     public KeeperWorkload(KeeperChecker model, RandomStream chance, Id identity, Id reader) {
         this.model = model;
@@ -99,7 +104,7 @@ public final class KeeperWorkload {
             KeeperRequest part =
                     request(chance.percent(5) ? Operation.CHECK : chance.of(chance.percent(30) ? CONDITIONS : WRITES));
             boolean succeeds = predict(sessionId, part);
-            // Most failing parts are discarded, or few long multis would commit.
+            // Discard most operations that are predicted to fail; otherwise long multis would rarely commit.
             if (succeeds || chance.percent(35)) {
                 parts.add(part);
                 fails |= !succeeds;
@@ -109,7 +114,10 @@ public final class KeeperWorkload {
         return new KeeperRequest.Batch(Operation.MULTI, parts);
     }
 
-    /** Executes a write on the prediction. Its zxid and time are unknown, and become wildcards in a later check-stat. */
+    /**
+     * Applies a write to the predicted tree. The write's zxid and time are not known yet, so a later check-stat uses
+     * wildcards for them.
+     */
     private boolean predict(long sessionId, KeeperRequest write) {
         return !new WriteModel(predicted, identity, new TxnHeader(sessionId, 0, ANY, ANY))
                 .execute(write)

@@ -3,7 +3,7 @@ package io.zookit.simulator.keeper;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
-/** The header of one part of a multi or multiRead, in a request or a response. */
+/** The header of one operation of a multi or multiRead, in a request or a response. */
 record PartHeader(int type, boolean done, int error) {
     static final PartHeader END = new PartHeader(-1, true, -1);
 

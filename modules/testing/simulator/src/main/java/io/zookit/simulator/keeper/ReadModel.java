@@ -36,7 +36,8 @@ record ReadModel(ModelTree tree, Id identity) {
                     ? ErrorCode.NO_AUTH
                     : error;
         }
-        // A condition changes nothing, so it needs no transaction.
+        // The request is a check operation. It changes nothing, so the write model can evaluate it with a dummy
+        // transaction header.
         Set<ErrorCode> errors = new WriteModel(tree, identity, new TxnHeader(0, 0, 0, 0))
                 .execute(request)
                 .errors();
@@ -92,7 +93,10 @@ record ReadModel(ModelTree tree, Id identity) {
         }
     }
 
-    /** The order within a level is unspecified, so the limit may leave any part of the last level. */
+    /**
+     * Checks the result of a recursive list. The order within one level of the tree is unspecified, so a result that
+     * the limit truncates may contain any subset of its last level.
+     */
     private void checkDescendants(Recursive request, List<String> paths) {
         int position = 0;
         List<String> level = readableChildren(List.of(request.path()));

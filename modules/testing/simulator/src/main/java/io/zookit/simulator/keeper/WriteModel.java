@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Executes the writes and conditions of one client on a model tree. Each method checks its rules in the order in which
- * Keeper does; the standard operations follow ZooKeeper.
+ * Executes the writes and check operations of one client on a model tree. Each method checks its rules in the order in
+ * which Keeper does; the standard operations follow ZooKeeper.
  *
  * @param header provides the session, zxid and time of the changes
  */
@@ -137,7 +137,7 @@ record WriteModel(ModelTree tree, Id identity, TxnHeader header) {
         }
         List<String> subtree = new ArrayList<>(List.of(top));
         subtree.addAll(tree.descendants(top));
-        // If both apply, the error depends on the order of the traversal.
+        // If both NO_AUTH and NOT_EMPTY apply, accept either one, because the result depends on the traversal order.
         Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
         if (subtree.stream().anyMatch(path -> !tree.get(path).allows(identity, Permissions.DELETE))) {
             errors.add(NO_AUTH);

@@ -92,7 +92,7 @@ public final class StoredDataView {
         return storage.log().lastZxid();
     }
 
-    /** The bytes of the newest snapshot as a learner would get them; none when there is no snapshot. */
+    /** Returns the newest snapshot as a learner would receive it, or an empty array if there is no snapshot. */
     public byte[] state() {
         GatheredBytes state = new GatheredBytes();
         if (snapshotZxid != 0) {
@@ -105,7 +105,10 @@ public final class StoredDataView {
         return state.raw().toByteArray();
     }
 
-    /** The transactions in the log from its newest gap on, oldest first; a view. Some may be older than the snapshot. */
+    /**
+     * Returns a view of the logged transactions after the last gap in the log, oldest first. Some may be older than the
+     * snapshot.
+     */
     public List<StoredTxn> txns() {
         List<StoredTxn> known = txns;
         if (known == null) {
@@ -198,7 +201,7 @@ public final class StoredDataView {
         txns().removeIf(txn -> txn.zxid() < zxid);
     }
 
-    /** Records a truncation after the zxid; 0 if the log is now empty or superseded by the snapshot. */
+    /** Records a truncation after the zxid. The zxid is 0 if the log is now empty or superseded by the snapshot. */
     void cutAfter(long zxid) {
         txns().removeIf(txn -> txn.zxid() > zxid || zxid == 0);
     }

@@ -44,7 +44,10 @@ public final class Connection<M> {
         out.end(network.closeDelayMicros());
     }
 
-    /** The dialer stops using the connection, and the close never arrives. What it has sent is still delivered. */
+    /**
+     * Simulates a dialer that stops using the connection without the peer ever receiving a close. Messages that the
+     * dialer has already sent are still delivered.
+     */
     public void abandon() {
         accepted.die();
         dialed.goSilent();
@@ -98,7 +101,7 @@ public final class Connection<M> {
         accepted.schedule();
     }
 
-    /** {@code message} is {@code null} at the end of the stream. */
+    /** A message in flight. A {@code null} message marks the end of the stream. */
     private record OnItsWay<M>(@Nullable M message, long timeMicros) {}
 
     private final class Direction {
@@ -119,7 +122,7 @@ public final class Connection<M> {
         }
 
         private boolean isOver() {
-            // A silent direction has not ended, because a sender will still get a reset.
+            // A direction that has merely gone silent is not over, because its sender will still receive a reset.
             return dead;
         }
 

@@ -9,7 +9,7 @@ public final class EventQueue {
     private long nowMicros;
     private long nextNumber;
 
-    /** An empty agenda at time 0. */
+    /** Creates an empty queue at time 0. */
     public EventQueue() {}
 
     /** The true time, microseconds since the beginning. */
