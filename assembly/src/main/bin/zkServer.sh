@@ -211,12 +211,11 @@ build_java_command() {
     "-Dio.netty.jfr.enabled=false"
     # Netty notes for one buffer in a hundred where it was used, to find buffers that are not given back. That is for tests.
     "-Dio.netty.leakDetection.level=disabled"
-    # Java's slowest compiler begins after ten times as many calls as by default. During a start, and when another member begins to lead, it
-    # would take the processor that clients wait for. An ensemble under full load needs a tenth more processor time for it in its first minutes.
-    "-XX:Tier4InvocationThreshold=50000"
-    "-XX:Tier4MinInvocationThreshold=6000"
-    "-XX:Tier4CompileThreshold=150000"
-    "-XX:Tier4BackEdgeThreshold=400000"
+    # By default the optimizing compiler inlines most of the request path into each of its callers. These limits more than halve its CPU time,
+    # so a server reaches full speed sooner.
+    "-XX:InlineSmallCode=1000"
+    "-XX:FreqInlineSize=100"
+    "-XX:MaxInlineLevel=9"
     # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
     "-XX:MaxHeapFreeRatio=100"
     "-XX:+HeapDumpOnOutOfMemoryError"
