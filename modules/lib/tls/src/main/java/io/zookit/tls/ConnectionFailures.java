@@ -86,7 +86,7 @@ public final class ConnectionFailures {
             LOG.debug("{}: {}", what, reason);
             return false;
         }
-        String more = untold == 0 ? "" : " (and " + untold + " others since the last such message)";
+        String more = untold == 0 ? "" : " (" + untold + " more connection failures since the previous warning)";
         LOG.warn("{}: {}{}", what, reason, more);
         if (told.isEmpty()) {
             firstNanos = now;

@@ -207,7 +207,7 @@ public final class ServerTls {
         if (!hasAuthorities && rules.clientAuth() != ClientAuth.NONE) {
             LOG.warn(
                     "{}trustStore.location is not set: client certificates from any CA that Java trusts are accepted."
-                            + " Set the key to the file with your own CA, or set {}clientAuth=none",
+                            + " Set that property to a file that contains your CA certificate, or set {}clientAuth=none",
                     prefix,
                     prefix);
         }

@@ -90,7 +90,7 @@ public final class SubtreeRestore implements AutoCloseable {
      * Restores a subtree, or only reports what that would do.
      *
      * @param steps receives the action for each path
-     * @return sentences about what could not be restored exactly
+     * @return warnings that describe what could not be restored exactly
      * @throws BackupException if the servers cannot be reached or reject a write
      */
     public List<String> run(Source source, Mode mode, boolean dryRun, BiConsumer<Action, String> steps) {
@@ -157,7 +157,7 @@ public final class SubtreeRestore implements AutoCloseable {
                 newer.forEachChildFirst((path, deletable) -> newer(path, deletable && mode == Mode.MIRROR));
                 transactions.finish();
             }
-            // Creating the children advances the counters too, so they are raised last.
+            // Creating a child advances its parent's sequence counter, so the counters are adjusted last.
             CounterAdvance counters = new CounterAdvance(target, transactions, COUNTER_CHILDREN_MAX);
             if (!dryRun) {
                 batches.forEach(batch -> counters.raise(batch.stream()

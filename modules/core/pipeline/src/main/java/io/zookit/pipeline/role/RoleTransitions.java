@@ -158,7 +158,7 @@ public final class RoleTransitions implements TimedTask {
         return lastRoleFenced && epoch > lastEpoch && previousEpoch.equals(OptionalLong.of(lastEpoch));
     }
 
-    /** Keeps the connections that have waited for this role and retries their undecided requests, or closes them. */
+    /** If {@code keep} is true, keeps the waiting connections and retries their undecided requests. Otherwise closes the connections. */
     private void resumeClients(boolean keep) {
         int clients = 0;
         for (ClientConnection connection : connections) {
