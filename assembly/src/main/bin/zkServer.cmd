@@ -13,8 +13,8 @@ rem Collector options for a large heap, as in zkServer.sh. Any -X option or opti
 set "HEAP_OPTIONS="
 setlocal EnableDelayedExpansion
 set "USER_OPTIONS=. !SERVER_JVMFLAGS! !JVMFLAGS! !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS!"
-set PLAIN_OPTIONS=%USER_OPTIONS:-X=%
-set PLAIN_OPTIONS=%PLAIN_OPTIONS:@=%
+set "PLAIN_OPTIONS=!USER_OPTIONS:-X=!"
+set "PLAIN_OPTIONS=!PLAIN_OPTIONS:@=!"
 set "LARGE="
 if "!PLAIN_OPTIONS!"=="!USER_OPTIONS!" if %ZK_SERVER_HEAP% GEQ 4000 set "LARGE=yes"
 endlocal & set "LARGE=%LARGE%"

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -144,6 +145,12 @@ class FullHeapIT {
             try (Running tool = Running.start(directory, heap, check)) {
                 assertEquals(0, tool.exitCode(), tool::text);
                 assertTrue(tool.text().contains("bytes of heap, above the limit of"), tool::text);
+            }
+            List<String> skipping = new ArrayList<>(check);
+            skipping.add("--skip-data-size");
+            try (Running tool = Running.start(directory, heap, skipping)) {
+                assertEquals(0, tool.exitCode(), tool::text);
+                assertFalse(tool.text().contains("above the limit of"), tool::text);
             }
         }
         try (Server server = Server.start(distribution, directory, heap);

@@ -64,6 +64,12 @@ final class CheckConfigCommand implements Callable<Integer> {
                             + " JAAS section for clients.")
     private boolean configOnly;
 
+    @Option(
+            names = "--skip-data-size",
+            description =
+                    "Do not load the stored data to compare it with limits.dataBytes, which needs as much memory as the server.")
+    private boolean skipDataSize;
+
     @Option(names = "--effective", description = "Also print each value in effect and its origin. Secrets are masked.")
     private boolean effective;
 
@@ -81,8 +87,10 @@ final class CheckConfigCommand implements Callable<Integer> {
         List<Problem> problems = new ArrayList<>(check.problems());
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
             compareStorages(new DataLocation(file, config), tools, problems);
-            DataLimitCheck.run(new DataLocation(file, config), ServerHeap.ofThisJvm(), tools)
-                    .ifPresent(problems::add);
+            if (!skipDataSize) {
+                DataLimitCheck.run(new DataLocation(file, config), ServerHeap.ofThisJvm(), tools)
+                        .ifPresent(problems::add);
+            }
         }
         // Print the settings only if the file could be read, which is when the entry config.file is present.
         if (effective && config.entry("config.file").isPresent()) {

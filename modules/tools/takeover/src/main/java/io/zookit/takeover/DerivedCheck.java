@@ -36,7 +36,28 @@ final class DerivedCheck {
     private static final String UNIT_CHECK =
             "/opt/zookit/bin/zkTool.sh --config /etc/zookit check-config --config-only";
 
+    /** The data is not loaded, because a second copy of the tree could exhaust the memory of the member's host. */
+    private static final String SCRIPT_CHECK = " check-config --skip-data-size";
+
+    /** The start of the last line that check-config prints. */
+    private static final String VERDICT = "a server would ";
+
+    /** The start of the messages of the start scripts and the Java launcher about a missing or unusable JVM. */
+    private static final String JAVA_ERROR = "Error";
+
     private DerivedCheck() {}
+
+    /**
+     * Returns whether the exit code of a derived check shows if the server can start. The code alone does not, because
+     * ssh, sudo and the shell fail with the same codes as check-config. The result is conclusive if check-config has
+     * finished, or if Java cannot run, in which case the server would fail in the same way.
+     *
+     * @param output the standard output and standard error of the check
+     */
+    static boolean isConclusive(int exitCode, String output) {
+        return output.lines()
+                .anyMatch(line -> line.startsWith(VERDICT) || (exitCode != 0 && line.startsWith(JAVA_ERROR)));
+    }
 
     /** Returns the check for a start command, or empty if that command is not recognized. */
     static Optional<String> of(String startCommand) {
@@ -55,7 +76,7 @@ final class DerivedCheck {
         String config = script.group("config");
         String file = script.group("file");
         String tool = script.group("prefix") + script.group("directory") + "zkTool.sh" + script.group("quote")
-                + (config == null ? "" : " --config " + config) + " check-config";
+                + (config == null ? "" : " --config " + config) + SCRIPT_CHECK;
         if (file == null) {
             return Optional.of(tool + script.group("end"));
         }

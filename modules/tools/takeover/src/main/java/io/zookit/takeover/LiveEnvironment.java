@@ -34,8 +34,6 @@ final class LiveEnvironment implements Environment {
     private static final String REFUSED = "not in the whitelist";
     /** The znode that holds the membership since ZooKeeper 3.5. */
     private static final String CONFIGURATION = "/zookeeper/config";
-    /** The start of the last line that check-config prints. */
-    private static final String VERDICT = "a server would ";
 
     /** The key of an operator command: an action on a kind of server. */
     record Purpose(Action action, ServerKind kind) {}
@@ -114,10 +112,7 @@ final class LiveEnvironment implements Environment {
         return action == Action.DERIVED_CHECK ? runDerivedCheck(command, place) : run(command, place, Redirect.INHERIT);
     }
 
-    /**
-     * Runs a generated check. Its exit code is used only if the output shows that check-config has finished, because
-     * ssh, sudo and the shell fail with the same exit codes as check-config.
-     */
+    /** Runs a generated check, and returns its exit code if that is conclusive. */
     private int runDerivedCheck(String command, MemberAddress place) {
         try {
             Path file = Files.createTempFile("zookit-check-", ".txt");
@@ -125,7 +120,7 @@ final class LiveEnvironment implements Environment {
                 int code = run(command, place, Redirect.to(file.toFile()));
                 String report = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 output.print(report);
-                return report.lines().anyMatch(line -> line.startsWith(VERDICT)) ? code : NO_VERDICT;
+                return DerivedCheck.isConclusive(code, report) ? code : NO_VERDICT;
             } finally {
                 Files.delete(file);
             }
@@ -139,7 +134,8 @@ final class LiveEnvironment implements Environment {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(Redirect.from(new java.io.File("/dev/null")))
                 .redirectOutput(standardOutput)
-                .redirectError(Redirect.INHERIT);
+                .redirectError(Redirect.INHERIT)
+                .redirectErrorStream(!standardOutput.equals(Redirect.INHERIT));
         builder.environment().put("ZK_HOST", place.host());
         builder.environment().put("ZK_PORT", Integer.toString(place.port()));
         output.flush();

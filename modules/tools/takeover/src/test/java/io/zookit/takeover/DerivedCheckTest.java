@@ -1,6 +1,8 @@
 package io.zookit.takeover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +15,22 @@ class DerivedCheckTest {
 
     @Test
     void theCheckKeepsTheHostUserEnvironmentAndFileOfTheScript() {
-        assertDerived("zkServer.sh start", "zkTool.sh check-config");
+        assertDerived("zkServer.sh start", "zkTool.sh check-config --skip-data-size");
         assertDerived(
                 "ssh -p 22 -oBatchMode=yes \"$ZK_HOST\" sudo -n -u zk env A=b /z/bin/zkServer.sh start /etc/zoo.cfg",
-                "ssh -p 22 -oBatchMode=yes \"$ZK_HOST\" sudo -n -u zk env A=b /z/bin/zkTool.sh check-config /etc/zoo.cfg");
+                "ssh -p 22 -oBatchMode=yes \"$ZK_HOST\" sudo -n -u zk env A=b /z/bin/zkTool.sh check-config --skip-data-size /etc/zoo.cfg");
         assertDerived(
                 "ssh $ZK_HOST 'sudo /z/bin/zkServer.sh --config /etc/z start'",
-                "ssh $ZK_HOST 'sudo /z/bin/zkTool.sh --config /etc/z check-config'");
+                "ssh $ZK_HOST 'sudo /z/bin/zkTool.sh --config /etc/z check-config --skip-data-size'");
         assertDerived(
                 "ssh $ZK_HOST \"/z/zkServer.sh start /etc/$ZK_PORT.cfg\"",
-                "ssh $ZK_HOST \"/z/zkTool.sh check-config /etc/$ZK_PORT.cfg\"");
+                "ssh $ZK_HOST \"/z/zkTool.sh check-config --skip-data-size /etc/$ZK_PORT.cfg\"");
         assertDerived(
                 "ZOO_LOG_DIR=\"/my logs\" \"/my bin/zkServer.sh\" start \"$ZK_PORT/zoo.cfg\"",
-                "ZOO_LOG_DIR=\"/my logs\" \"/my bin/zkTool.sh\" check-config \"$ZK_PORT/zoo.cfg\"");
+                "ZOO_LOG_DIR=\"/my logs\" \"/my bin/zkTool.sh\" check-config --skip-data-size \"$ZK_PORT/zoo.cfg\"");
         assertDerived(
                 "bin/zkServer.sh --config /etc/z start one.cfg",
-                "bin/zkTool.sh --config /etc/z check-config /etc/z/one.cfg");
+                "bin/zkTool.sh --config /etc/z check-config --skip-data-size /etc/z/one.cfg");
     }
 
     @Test
@@ -55,5 +57,15 @@ class DerivedCheckTest {
                 "systemctl start zookit@2")) {
             assertEquals(Optional.empty(), DerivedCheck.of(start), start);
         }
+    }
+
+    @Test
+    void anUnusableJavaFailsTheCheckButAnUnreachableHostDoesNot() {
+        assertTrue(DerivedCheck.isConclusive(0, "a server would start\n"));
+        assertTrue(DerivedCheck.isConclusive(
+                1, "Error: /usr/bin/java is too old (or of unknown version): Java 17 or later is needed.\n"));
+        assertTrue(DerivedCheck.isConclusive(1, "Error occurred during initialization of VM\n"));
+        assertFalse(DerivedCheck.isConclusive(255, "ssh: connect to host a port 22: Connection refused\n"));
+        assertFalse(DerivedCheck.isConclusive(1, "sudo: a password is required\n"));
     }
 }
