@@ -32,9 +32,9 @@ public final class RestorePaths {
 
     /**
      * The path for a check operation in a multi that raises the epoch. The operation's version field holds the
-     * requested epoch. Later transactions have at least that epoch, unless the leader fails first; an ensemble elects a
-     * leader again to start the new epoch. Requires WRITE on {@link ZnodePath#CONFIG}, like reconfig, or ADMIN on the
-     * root while the tree holds no application znodes.
+     * requested epoch. Later transactions have at least that epoch, unless the leader fails first; in an ensemble,
+     * starting the new epoch causes a leader election. Requires WRITE on {@link ZnodePath#CONFIG}, like reconfig, or
+     * ADMIN on the root while the tree holds no application znodes.
      */
     public static final String EPOCH = ROOT + "/epoch";
 

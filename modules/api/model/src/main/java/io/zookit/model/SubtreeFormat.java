@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The UTF-8 text format of an exported subtree. After a header line, each line is one znode with tab-separated fields:
  * its path relative to the root of the subtree, its data in Base64 ({@code -} for none), its sequence counter, and its
  * ACL entries. In paths and ACL entries, backslashes, control characters and line separators are written as a
- * backslash, {@code u} and four hexadecimal digits. Version 1 of the format has neither counters nor escapes.
+ * backslash, {@code u} and four hexadecimal digits. Version 1 of the format has neither sequence counters nor escapes.
  *
  * <p>Znodes are listed depth-first, with siblings in name order.
  */
@@ -33,7 +33,7 @@ public final class SubtreeFormat {
      * @param acl its ACL
      * @param counter its sequence counter; 0 if unknown
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared with equals().
     public record Entry(String place, byte @Nullable [] data, List<Acl> acl, int counter) {}
 
     private SubtreeFormat() {}

@@ -73,7 +73,7 @@ public sealed interface Txn {
      * the server's internal assertions, see {@link io.zookit.model.Check}.
      *
      * @param path the path of the znode
-     * @param version the version found plus one, as ZooKeeper's log format requires
+     * @param version the znode's data version plus one, as ZooKeeper's log format requires
      */
     record Check(String path, int version) implements Txn {
         @Override

@@ -14,8 +14,8 @@ import java.util.List;
  */
 public interface PluginProvider<T> {
     /**
-     * Returns the name that selects this plugin in the configuration. It must be unique within the kind and consist of
-     * lowercase letters, digits and dashes.
+     * Returns the name that selects this plugin in the configuration. The name must be unique among the plugins of the
+     * same {@link PluginKind} and consist of lowercase letters, digits and dashes.
      */
     String id();
 

@@ -59,7 +59,7 @@ public interface DiskCalls {
     Path createDirectories(Path directory) throws IOException;
 
     /**
-     * Locks a file until the result is closed, creating the file if necessary. No other code may open the file.
+     * Locks a file until the returned lock is closed, creating the file if necessary. No other code may open the file.
      *
      * @return the lock, or {@code null} if this or another process already holds it
      */

@@ -58,7 +58,10 @@ record ExclusiveFileLock(FileLock lock, FileLock claim) implements AutoCloseable
         return lock;
     }
 
-    /** Releases the lock before the claim. In the opposite order, another attempt could open the locked file. */
+    /**
+     * Releases the main lock first and then the claim. In the opposite order, another attempt could open the locked
+     * file.
+     */
     @Override
     public void close() throws IOException {
         try {

@@ -25,7 +25,7 @@ public final class LogPlace {
     private final DiskCalls disk;
     private final Path data;
     private final Path log;
-    /** The value of {@code dataLogDir}. The log is in a subdirectory of it. */
+    /** The value of {@code dataLogDir}. The log is in a subdirectory of that directory. */
     private final String configured;
 
     private final ValueFiles notes;

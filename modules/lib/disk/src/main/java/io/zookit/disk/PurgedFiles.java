@@ -18,7 +18,7 @@ import java.util.NavigableMap;
 public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log) {
     /**
      * Deletes old snapshots, and the log files that precede the oldest retained snapshot. A running server needs none
-     * of them: it recovers from the newest valid snapshot, and sends a snapshot to a server that lacks purged
+     * of these files: it recovers from the newest valid snapshot, and sends a snapshot to a server that lacks purged
      * transactions. Log files and snapshots created during the purge are not touched.
      *
      * <p>If there are fewer than {@code count} valid snapshots, the whole log is kept, so that the state can be
@@ -54,7 +54,8 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
         try {
             disk.delete(file);
         } catch (NoSuchFileException purgedByAnother) {
-            // The other deletion may not be durable yet, so the directory is still forced.
+            // Another process has deleted the file, but that deletion may not be durable yet, so the directory is still
+            // forced.
         } catch (IOException e) {
             throw DiskFailure.of("delete", file, e);
         }

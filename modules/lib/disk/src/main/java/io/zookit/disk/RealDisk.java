@@ -61,8 +61,8 @@ public final class RealDisk implements DiskCalls {
     }
 
     /**
-     * Returns whether a directory supports direct I/O. Some file systems reject it only on the first write, so the
-     * check writes one block.
+     * Returns whether a directory supports direct I/O. Some file systems reject direct I/O only on the first write, so
+     * the check writes one block.
      */
     private boolean goesPastTheCache(Path directory) {
         return isPosix(directory) && directoriesTried.computeIfAbsent(directory, RealDisk::tryDirectly);
@@ -163,8 +163,9 @@ public final class RealDisk implements DiskCalls {
     }
 
     /**
-     * Makes the directory entries that lead to a directory durable. Until then, a power failure can lose a new
-     * directory and all its content. An earlier process may have crashed before this step.
+     * Syncs the parents of a directory, so that the path to the directory is durable. Until then, a power failure can
+     * lose a new directory and all its content. This is done even for an existing directory, because the process that
+     * created it may have crashed without syncing.
      */
     private void forceNames(Path created, Path existing) throws IOException {
         Path above = created.getParent();

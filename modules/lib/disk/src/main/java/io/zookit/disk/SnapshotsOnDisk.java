@@ -106,8 +106,8 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     }
 
     /**
-     * Verifies snapshots, newest first, until {@code count} valid ones are found. The following purge does not read
-     * those again.
+     * Verifies snapshots, newest first, until {@code count} valid ones are found. The purge that follows does not read
+     * the verified snapshots again.
      *
      * @return the number of valid snapshots found, at most {@code count}
      */

@@ -47,9 +47,9 @@ public final class StorageDirectories implements AutoCloseable {
     }
 
     /**
-     * Returns the marker that records the log's location. Using it is optional. A storage that uses it must implement
-     * {@link StorageOnDisk#findFiles}, and its log must update the marker when it is opened, creates its first file and
-     * deletes its last file.
+     * Returns the marker that records the log's location. Using the marker is optional. A storage that uses it must
+     * implement {@link StorageOnDisk#findFiles}, and must update the marker when it opens the log, creates the first
+     * log file and deletes the last log file.
      */
     public LogPlace logPlace() {
         if (logPlace == null) {
@@ -135,7 +135,10 @@ public final class StorageDirectories implements AutoCloseable {
                 : "snapshots in " + configuredData + ", log in " + configuredLog;
     }
 
-    /** Returns the free space in bytes of the directory that has less, or {@link Long#MAX_VALUE} if it is unknown. */
+    /**
+     * Returns the free space in bytes of the log directory or the data directory, whichever is smaller, or
+     * {@link Long#MAX_VALUE} if it is unknown.
+     */
     public long usableBytes() {
         return Math.min(usableBytes(data()), usableBytes(log()));
     }

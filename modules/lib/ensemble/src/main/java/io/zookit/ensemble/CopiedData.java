@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects that a server's data directory was copied from another host. The membership stored with such data lists this
- * server's id on a different host, while the configuration lists it on this host. If the server used the stored
+ * server's id on a different host, while the configuration lists that id on this host. If the server used the stored
  * membership, it would connect to the original ensemble or to no member at all, and would write that membership into
  * its configuration.
  *
  * <p>The same mismatch occurs if a reconfiguration has moved this server and its configuration file is read-only. That
- * case is recognized because the two memberships still have at least one host in common, by name or by address.
+ * case is not treated as a copy. It is recognized because the two memberships still have at least one host in common,
+ * by name or by address.
  */
 final class CopiedData {
     private final long serverId;

@@ -155,8 +155,8 @@ public final class EnsembleMember implements EnsembleConsensus {
     }
 
     /**
-     * Returns whether received packets are being buffered because the log is being truncated or replaced, or its queue
-     * is full.
+     * Returns whether received packets are being buffered because the log is being truncated or replaced, or because
+     * the log queue is full.
      */
     public boolean keepsReceived() {
         Running now = running;
@@ -185,7 +185,10 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
     }
 
-    /** Lets the replica process the results of a finished cycle. The event loop may already be running the next one. */
+    /**
+     * Lets the replica (the local server) process the results of a finished cycle. The event loop may already be
+     * running the next one.
+     */
     public void released() {
         Running now = running;
         if (now != null) {

@@ -68,7 +68,8 @@ final class SnapshotDecoder {
     /**
      * Parses all complete records and leaves the position after the last one.
      *
-     * @param sink receives the sessions and znodes but is not ended; the caller decides when they become durable
+     * @param sink receives the sessions and znodes. This method does not end the sink, so the caller decides when the
+     *     snapshot becomes durable
      * @return whether the closing signature has arrived
      * @throws WireFormatException if the stream is malformed
      */
@@ -163,7 +164,7 @@ final class SnapshotDecoder {
         return acl;
     }
 
-    /** Parses the config znode. Only a superuser can write it directly; invalid content is ignored. */
+    /** Parses the config znode. Invalid content, which only a direct write by a superuser can produce, is ignored. */
     private static @Nullable Membership membersIn(byte[] data) {
         try {
             return data.length == 0 ? null : Membership.parse(data);

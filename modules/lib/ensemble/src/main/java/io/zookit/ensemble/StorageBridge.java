@@ -54,8 +54,8 @@ final class StorageBridge {
     }
 
     /**
-     * Returns whether operations are waiting for capacity in the log queue. The links must then limit how much they
-     * read.
+     * Returns whether operations are waiting for capacity in the log queue. The connections to other servers must then
+     * limit how much they read.
      */
     boolean isHeldUp() {
         return !waiting.isEmpty();
@@ -121,9 +121,9 @@ final class StorageBridge {
     }
 
     /**
-     * Empties the log and rebuilds the state from the leader's snapshot, which is already durable. After a crash before
-     * the log is empty, either the next startup completes the installation or nothing has changed
-     * ({@link StoredHistory#finishInstallation}). Called on the thread that received the snapshot.
+     * Empties the log and rebuilds the state from the leader's snapshot, which is already durable. If the server
+     * crashes before the log has been emptied, either the next startup completes the installation or nothing has
+     * changed ({@link StoredHistory#finishInstallation}). Called on the thread that received the snapshot.
      */
     void install(long zxid, boolean hasWrites) {
         loop.execute(() -> onLogThread(() -> {

@@ -24,8 +24,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the persistent state of the Zab state machine: the epochs, the highest zxid known to be committed,
- * the marker for an incomplete synchronization, and the range of zxids in the log.
+ * Reads and writes the persistent state of the Zab state machine: the epochs, the <em>commit floor</em> (the highest
+ * zxid known to be committed), the <em>sync mark</em> (a marker for an incomplete synchronization), and the range of
+ * zxids in the log.
  */
 public final class StoredHistory {
     /** The epoch keys match Apache ZooKeeper's file names, so that a server can switch between implementations. */
@@ -40,8 +41,9 @@ public final class StoredHistory {
     private static final String UNSYNCED = "unsynced";
 
     /**
-     * The key of the commit floor and the history's origin, stored as two hexadecimal numbers. It is present from the
-     * first epoch that a server takes part in. Data without it was written by a server that does not record commits.
+     * The key of the commit floor and the {@link HistoryOrigin}, stored as two hexadecimal numbers. The value is
+     * present from the first epoch that a server takes part in. Data without the value was written by a server that
+     * does not record commits.
      */
     private static final String COMMITTED = "committed";
 
@@ -291,9 +293,10 @@ public final class StoredHistory {
     }
 
     /**
-     * Returns whether a record that was just read directly follows a previous one. At an epoch boundary the two zxids
-     * alone do not prove that, because a concurrent purge may have removed the end of the previous epoch. So the log's
-     * current start is checked too, which is never earlier than it was when the record was read.
+     * Returns whether a record that has just been read is the direct successor of a previous record. At an epoch
+     * boundary the two zxids alone do not prove that, because a concurrent purge may have removed the end of the
+     * previous epoch. The current start of the log is therefore checked too. That check is safe, because the start of
+     * the log cannot have moved backward since the record was read.
      */
     boolean isNext(long zxid, long previous) {
         return History.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous);
@@ -311,7 +314,8 @@ public final class StoredHistory {
         }
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
         // from the newest snapshot and all records after it, so if this record is the first after that snapshot, no
-        // transaction is missing between the snapshot and the record. Older records that end in a gap are irrelevant.
+        // transaction is missing between the snapshot and the record. Older records that are followed by a gap are
+        // irrelevant.
         if (snapshots.isEmpty()) {
             return first == storage.log().firstZxid() ? 0 : first;
         }

@@ -78,13 +78,14 @@ public final class StoredMembership {
     public record Recovered(Membership counts, @Nullable Membership undecided) {}
 
     /**
-     * Scans the log for reconfigurations that are newer than a membership. Those covered by the newest snapshot are
-     * committed: a snapshot contains only committed data, and may have become durable just before the membership was
-     * saved. All but the last are committed too, because none is proposed before its predecessor is committed. The
-     * newest committed one is saved immediately, since the log may be purged. Call before the log thread starts.
+     * Scans the log for reconfigurations that are newer than a membership. The reconfigurations that the newest
+     * snapshot covers are committed: a snapshot contains only committed data, and may have become durable just before
+     * the membership was saved. All logged reconfigurations except the last are committed too, because none is proposed
+     * before its predecessor is committed. The newest committed one is saved immediately, since the log may be purged.
+     * Call before the log thread starts.
      *
-     * <p>The log before the newest snapshot can be long. It is skipped once {@link #settle} has recorded that it was
-     * handled.
+     * <p>The part of the log that precedes the newest snapshot can be long. That part is skipped once {@link #settle}
+     * has recorded that its reconfigurations are stored.
      */
     public Recovered recover(Membership newest, long snapshotZxid) {
         Membership counts = newest;
@@ -125,7 +126,7 @@ public final class StoredMembership {
 
     /**
      * Records that all membership changes up to the newest snapshot are stored, so that the next startup need not scan
-     * that part of the log. Called on the log thread after they were saved, or before that thread starts.
+     * that part of the log. Called on the log thread after those changes were saved, or before that thread starts.
      */
     void settle() {
         List<Long> snapshots = storage.snapshots().zxids();

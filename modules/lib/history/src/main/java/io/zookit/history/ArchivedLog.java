@@ -50,8 +50,8 @@ final class ArchivedLog {
             Entry entry =
                     summarize(segments.get(i), closed && segments.get(i + 1).firstZxid() <= zxidMax, zxidMax);
             for (SegmentSummary.Run run : entry.summary().runs()) {
-                // After a corrupt segment, mark this run as preceded by a gap. The unreadable records may have been the
-                // last ones of an epoch, and the zxids alone would not reveal that they are missing.
+                // After a corrupt segment, mark this range of zxids as preceded by a gap. The unreadable records may
+                // have been the last ones of an epoch, and the zxids alone would not reveal that they are missing.
                 runs.add(afterCorruption ? new SegmentSummary.Run(run.first(), run.last(), run.first() - 1) : run);
                 afterCorruption = false;
             }
@@ -107,8 +107,8 @@ final class ArchivedLog {
     }
 
     /**
-     * Passes the visitor every transaction in {@code (after, last]} that may change a znode in the scope. The visitor
-     * may also receive unrelated transactions.
+     * Calls the visitor for every transaction in {@code (after, last]} that may change a znode in the scope. The
+     * visitor may also receive unrelated transactions.
      */
     void replay(Scope scope, long after, long last, Consumer<LoggedTxn> visitor) {
         long done = after;

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unified diff of znode data. Time and memory are linear in the size of the data: a changed region that is too large to align is shown
- * as removed and added.
+ * A unified diff of znode data. Time and memory are linear in the size of the data: a changed region that is too large
+ * to align is shown as entirely removed and then added.
  *
  * @param lines printable lines that begin with {@code @@}, a space, {@code -} or {@code +}; empty if the data is equal
  * @param binary whether the lines are rows of hexadecimal bytes

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Queries throw {@link HistoryException}, or {@link io.zookit.spi.storage.StorageException} if a file cannot be read.
  */
 public final class History {
-    /** The default for the longest pause within one deletion. */
+    /** The default for the longest pause between two deletes that {@link #lastDeletion} treats as one deletion. */
     public static final long PAUSE_MILLIS = 10_000;
 
     private static final int ATTEMPTS_MAX = 5;
@@ -114,7 +114,7 @@ public final class History {
     }
 
     /**
-     * Returns a subtree as it was at a moment. It is empty if the path did not exist.
+     * Returns a subtree as it was at a moment. The result is empty if the path did not exist.
      *
      * @param recursive false for the znode alone; its sequence counter and pzxid may then be outdated
      * @param at {@code null} for the end of the log
@@ -133,10 +133,12 @@ public final class History {
     }
 
     /**
-     * Finds the last deletion of a subtree. If the path itself was never deleted, finds the last deletion below it.
+     * Finds the last deletion of a subtree. A deletion is a series of deletes by one session. If the path itself was
+     * never deleted, finds the last deletion among its descendants.
      *
      * @param before only deletes before this moment are considered; {@code null} for all
-     * @param pauseMillis a session that pauses longer between two deletes begins a new deletion
+     * @param pauseMillis the longest pause between two deletes of one deletion; after a longer pause, a new deletion
+     *     begins
      */
     public DeletedSubtree lastDeletion(String path, @Nullable Moment before, long pauseMillis) {
         Scope scope = new Scope(path, true, false);

@@ -30,7 +30,9 @@ public final class IndexDirectory {
     private static final String PREFIX = "index.";
     private static final String UNFINISHED = ".tmp";
 
-    /** Indexes must not use up the space that the server needs. */
+    /**
+     * The free disk space below which no index is written, so that indexes do not use up space that the server needs.
+     */
     private static final long FREE_BYTES_MIN = 256L << 20;
 
     private final Path directory;

@@ -3,8 +3,8 @@ package io.zookit.history;
 import java.util.HexFormat;
 
 /**
- * Defines the keys in the index of one transaction log file (segment). The table lists them in sort order. Numbers are
- * fixed-width hexadecimal.
+ * Defines the keys in the index of one transaction log file (segment). The table below lists the keys in sort order.
+ * Numbers are fixed-width hexadecimal.
  *
  * <pre>
  * p BATCH PATH \0 CHUNK   the positions and zxids of the records that change PATH, as differences in variable-length encoding

@@ -70,8 +70,8 @@ final class SubtreeState implements SnapshotSink {
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         checkpoint.run();
-        // Derive the newest zxid from the stats, because snapshots of old ZooKeeper versions do not record that they
-        // are fuzzy. Skip the config znode, which can be updated without a logged transaction.
+        // Derive the newest zxid from the stats, because snapshots of old ZooKeeper versions do not record which later
+        // transactions they contain. Skip the config znode, which can be updated without a logged transaction.
         if (!path.equals(ZnodePath.CONFIG)) {
             newestZxid = Math.max(newestZxid, Math.max(stat.mzxid(), stat.pzxid()));
         }
@@ -169,8 +169,8 @@ final class SubtreeState implements SnapshotSink {
     }
 
     /**
-     * Deletes the ephemeral znodes of a closed session. Old logs do not list them in the transaction, so the znodes
-     * that the session is known to own are deleted too.
+     * Deletes the ephemeral znodes of a closed session. Old logs do not list those znodes in the transaction, so the
+     * znodes that the session is known to own are deleted too.
      */
     private void closeSession(TxnHeader header, Txn.CloseSession close, Consumer<ZnodeChange> listener) {
         Set<String> paths = new TreeSet<>(ephemerals.getOrDefault(header.sessionId(), Set.of()));

@@ -29,7 +29,7 @@ final class Timeline {
     /**
      * A range of zxids whose transactions are all in the log.
      *
-     * @param bases the zxids of the snapshots within it; 0 may denote the empty tree
+     * @param bases the zxids of the snapshots within the range; 0 may denote the empty tree
      */
     record Span(NavigableSet<Long> bases, long last) {
         long first() {
@@ -55,8 +55,8 @@ final class Timeline {
     /**
      * Computes the spans.
      *
-     * @param stored the zxids of the snapshots, which must be listed before the log files are, so that no snapshot is
-     *     newer than the end of the log
+     * @param stored the zxids of the snapshots. The caller must list the snapshots first and the log files afterwards,
+     *     so that no snapshot is newer than the end of the log
      */
     Timeline(SnapshotStore snapshots, NavigableSet<Long> stored, ArchivedLog log, QueryLimits limits) {
         this.snapshots = snapshots;
@@ -85,8 +85,8 @@ final class Timeline {
 
     /**
      * Returns whether the log starts from the empty tree. The first zxid does not prove this, because a purged log may
-     * also begin with the first transaction of an epoch. If that transaction creates a session, its digest shows
-     * whether the tree was empty.
+     * also begin with the first transaction of an epoch. If that transaction creates a session, the tree digest logged
+     * with it shows whether the tree was empty.
      */
     private boolean beginsWithEmptyTree() {
         if (log.runs().isEmpty()) {
@@ -145,7 +145,7 @@ final class Timeline {
         return List.copyOf(warnings);
     }
 
-    /** Returns the state of a scope after a zxid. */
+    /** Returns the state of the znodes in a {@link Scope} after the transaction with the given zxid. */
     SubtreeState stateAt(Scope scope, long zxid) {
         Span span = spanOf(zxid);
         Base base = span == null ? null : newestBase(span, scope, zxid);
@@ -311,7 +311,8 @@ final class Timeline {
     long zxidOf(Moment moment) {
         long zxid = boundOf(moment);
         for (int i = 0; moment.isTime() && i < spans.size(); i++) {
-            // The time of the snapshot at the start of a span is unknown.
+            // The time of the snapshot at the start of a span is unknown, so a time that precedes the span's first
+            // logged transaction may fall into a gap.
             long first = spans.get(i).first();
             boolean beforeSpan = first != 0
                     && zxid >= first

@@ -44,7 +44,7 @@ public final class Undelete {
     /**
      * The result of an undelete or of its dry run.
      *
-     * @param paths the first of the created znodes
+     * @param paths the paths of the first few created znodes
      */
     public record Result(long created, long existing, List<String> paths, List<String> notes) {}
 
@@ -122,7 +122,7 @@ public final class Undelete {
 
     /**
      * Raises the sequence counters of the znodes to their values before the deletion. Must run last, because creating
-     * the children also advances the counters.
+     * the children also advances the sequence counters.
      */
     private void raiseCounters(List<PastZnode> all) {
         List<PastZnode> low = new ArrayList<>();
@@ -172,8 +172,8 @@ public final class Undelete {
     }
 
     /**
-     * Counts a multi that failed to raise a counter or version. The response header reports success even for a rejected
-     * multi, so this method also checks whether the first result has the type ERROR.
+     * Counts a multi that failed to raise a sequence counter or data version. The response header reports success even
+     * for a rejected multi, so this method also checks whether the first result has the type ERROR.
      */
     private void countFailure(PastZnode znode, InProcessSession.Response response) {
         JuteReader body = response.body();
@@ -263,7 +263,7 @@ public final class Undelete {
         request.writeInt(version);
     }
 
-    /** Begins a part of a multi, or ends the multi if the operation is {@code null}. */
+    /** Writes the header of one operation of a multi, or ends the multi if the operation is {@code null}. */
     private static void writePartHeader(JuteWriter request, @Nullable OpCode operation) {
         request.writeInt(operation == null ? -1 : operation.code());
         request.writeBoolean(operation == null);

@@ -104,7 +104,10 @@ final class HttpConnections {
         List.copyOf(oldestFirst).forEach(HttpExchange::checkDeadline);
     }
 
-    /** Closes all connections, then interrupts the handlers. In the reverse order an interrupted handler could still respond. */
+    /**
+     * Closes all connections, then interrupts the handlers. If the handlers were interrupted first, an interrupted
+     * handler could still send a response.
+     */
     void close() {
         // Close the connections in a task, which runs after pending registrations. Shutting down the loop alone would
         // miss the connections that are not registered yet.

@@ -34,8 +34,8 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     /** The time a client has to send or read each part of a body. */
     static final long TRANSFER_MILLIS = 60_000;
     /**
-     * The minimum age at which a connection may be evicted. During a burst, the requests of newer connections may still
-     * be in transit.
+     * The minimum age at which a connection may be evicted, that is, closed to make room for a new one. During a burst,
+     * the requests of newer connections may still be in transit.
      */
     static final long EVICTION_GRACE_MILLIS = 1_000;
 
@@ -150,7 +150,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         try {
             return options.handler().apply(request);
         } catch (Throwable bug) {
-            // Includes errors, so that the client always gets a response. The path is quoted because the client chose
+            // Catch Error too, so that the client always gets a response. The path is quoted because the client chose
             // it.
             LOG.warn("HTTP request {} {} failed", request.method(), Json.text(request.path()), bug);
             return HttpAnswer.text(

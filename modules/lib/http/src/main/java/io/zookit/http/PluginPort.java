@@ -51,7 +51,7 @@ public final class PluginPort implements AutoCloseable {
      *
      * @param what the service, such as {@code admin commands}
      * @param path the URL path of the service
-     * @param remedy the keys to set if the address is permanently in use
+     * @param remedy the settings to change if the address is permanently in use
      */
     public record Offer(String what, String path, String remedy) {}
 
@@ -111,9 +111,9 @@ public final class PluginPort implements AutoCloseable {
     }
 
     /**
-     * Opens a port on which some responses need much memory. Only two of those are served at a time.
+     * Opens a port on which some responses need much memory. Only two such responses are served at a time.
      *
-     * @param isBulk selects their paths; must not block
+     * @param isBulk selects the paths of those responses; must not block
      */
     public void open(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
         if (!isDone(offer, pages, isBulk)) {
@@ -135,7 +135,8 @@ public final class PluginPort implements AutoCloseable {
     }
 
     /**
-     * Attempts to open the port. Returns true if no retry is needed, because it is open or its settings are invalid.
+     * Attempts to open the port. Returns true if no retry is needed, because the port is open or its settings are
+     * invalid.
      */
     private boolean isDone(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
         try {

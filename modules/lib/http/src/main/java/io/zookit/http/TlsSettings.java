@@ -12,18 +12,19 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * The TLS settings of an admin or metrics port. ZooKeeper's configuration has separate keys for each such port, and
+ * The TLS settings of an admin or metrics port. ZooKeeper's configuration has separate settings for each such port, and
  * controls client certificates with two boolean settings.
  *
- * @param prefix the prefix of the standard keys for stores, protocols and cipher suites, such as {@code ssl.quorum.}
+ * @param prefix the prefix of the standard ZooKeeper settings for stores, protocols and cipher suites, such as
+ *     {@code ssl.quorum.}
  * @param need the setting that makes a client certificate mandatory
  * @param want the setting that makes the server request a client certificate
  */
 public record TlsSettings(String prefix, Setting need, Setting want) {
     private static final String CLIENT_AUTH = "ssl.clientAuth";
     /**
-     * The prefixes of the settings that have a standard ZooKeeper key, which other ports share. All other TLS settings
-     * have no such alias and apply only to this port.
+     * The prefixes of the settings that have an alias in ZooKeeper's standard configuration. Other ports share those
+     * aliases. All other TLS settings have no such alias and apply only to this port.
      */
     private static final List<String> STANDARD =
             List.of("ssl.keyStore.", "ssl.trustStore.", "ssl.enabledProtocols", "ssl.ciphersuites");
@@ -52,7 +53,7 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
         return translated(HandshakeFailure.reason(failure, "the client", prefix));
     }
 
-    /** Rewrites a message about TLS settings to use the keys of this port. */
+    /** Rewrites a message about TLS settings to use the setting names of this port. */
     private String translated(String text) {
         String without = need.aliases().get(0) + "=false";
         return text.replace(prefix + "clientAuth=want", without).replace(prefix + "clientAuth=none", without);

@@ -41,8 +41,8 @@ final class KerberosLogin {
      * Logs in to Kerberos.
      *
      * @param leastPauseMillis the minimum interval between two login attempts
-     * @throws LoginException if the login fails; the message names the section and the problem. Its causes include an
-     *     {@link java.io.IOException} if the KDC was unreachable
+     * @throws LoginException if the login fails; the message names the section and the problem. The exception's causes
+     *     include an {@link java.io.IOException} if the KDC was unreachable
      */
     static KerberosLogin open(LoginSection section, ServerClock clock, long leastPauseMillis) throws LoginException {
         return new KerberosLogin(section, clock, leastPauseMillis, login(section));

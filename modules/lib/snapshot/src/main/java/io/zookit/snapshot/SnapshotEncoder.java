@@ -57,7 +57,7 @@ public final class SnapshotEncoder {
     /**
      * Writes a znode. Its parent must already have been written.
      *
-     * @param list the number of the znode's ACL
+     * @param list the number of the znode's ACL in the ACL table
      */
     public void node(String path, @Nullable ByteBuffer data, long list, PersistedStat stat) throws IOException {
         out.writeText(path.equals("/") ? SnapshotLayout.ROOT : path);
@@ -99,8 +99,8 @@ public final class SnapshotEncoder {
 
     /**
      * Ends the snapshot without a digest or last zxid, and flushes. The file name must supply the zxid. Every Apache
-     * ZooKeeper version can read this form, even with {@code digest.enabled=false}; with that setting it cannot read
-     * any snapshot that has a digest, including its own.
+     * ZooKeeper version can read this form, even with {@code digest.enabled=false}; with that setting Apache ZooKeeper
+     * cannot read any snapshot that has a digest, including its own.
      */
     public void end() throws IOException {
         endZnodes();

@@ -20,7 +20,7 @@ public final class SnapshotReader {
 
     /** The approximate heap size of an ACL entry without its text. */
     private static final int ACL_ENTRY_BYTES = 96;
-    /** All ACLs together may take this multiple of the limit for one value. */
+    /** The total size of all ACLs is limited to this multiple of the size limit for a single value. */
     private static final int ALL_ACLS_FACTOR = 4;
 
     private final SnapshotInput in;
@@ -130,7 +130,7 @@ public final class SnapshotReader {
         }
     }
 
-    /** Reads the optional digest and last zxid, and passes them to the sink after the last seal is verified. */
+    /** Reads the optional digest and last zxid, and passes them to the sink after the last checksum is verified. */
     private void readEnd(boolean isOurs) throws IOException {
         long newestZxid = zxid;
         Long digest = null;

@@ -63,7 +63,7 @@ public final class MemberStatus {
         }
     }
 
-    /** The fields that a member reports about each of the others, as its leader has relayed them. */
+    /** The fields that a member reports about each other member. The member receives these values from its leader. */
     public enum PeerField {
         /** Whether the peer is connected to the leader. */
         CONNECTED,

@@ -97,8 +97,8 @@ public final class StatusCollector {
         if (all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
             refresh(all, Observation::responded, self, local);
         }
-        // Query lagging members again. Under load, a member that was queried before its leader appears to lag; a sample
-        // taken after the leader's shows only real lag.
+        // Query lagging members again. Under load, a member that was queried before its leader appears to lag; querying
+        // the member after the leader shows only real lag.
         Optional<Observation> leader = Assessment.leader(all);
         if (leader.isPresent()) {
             refresh(
@@ -185,9 +185,9 @@ public final class StatusCollector {
     }
 
     /**
-     * Probes a member whose address the caller did not supply. If the address book has no address for it either,
+     * Probes a member whose address the caller did not supply. If no address is remembered for the member either,
      * assumes the client port of the first supplied address, since most ensembles use the same client port on every
-     * host. Runs on a probe thread; the address book is not modified during that time.
+     * host. Runs on a probe thread; the remembered addresses are not modified during that time.
      */
     private Observation discover(ServerLine member, int usualPort, Set<Endpoint> taken) {
         Optional<Endpoint> known = book.find(member);
@@ -202,7 +202,7 @@ public final class StatusCollector {
         }
         try {
             Observation seen = probe.query(address);
-            // Without an id, a response from the loopback interface may be that of any member on this host.
+            // A response from a loopback address that has no server id may come from any member on this host.
             boolean isMember = seen.id() == null
                     ? !seen.hasRole("standalone") && (known.isPresent() || !address.isLoopback())
                     : seen.id() == member.id();

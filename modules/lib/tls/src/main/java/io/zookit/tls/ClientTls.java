@@ -55,7 +55,7 @@ public final class ClientTls {
     /**
      * Returns the TLS settings of a client. Their names start with {@code ssl.}.
      *
-     * @param prefix the prefix of the user-facing keys, such as {@code zookeeper.ssl.}
+     * @param prefix the prefix of the setting names that users write, such as {@code zookeeper.ssl.}
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class ClientTls {
     /**
      * Reads the settings and loads the files.
      *
-     * @param prefix the key prefix for error messages, as in {@link #settings}
+     * @param prefix the prefix of the setting names in error messages, as in {@link #settings}
      * @throws io.zookit.spi.SettingException if a setting or file is unusable; the message names it and the problem
      */
     public static ClientTls open(Settings settings, String prefix) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * must come from a trusted CA and, by default, match a configured host. Thread-safe.
  */
 public final class PeerTls {
-    /** The prefix of the ZooKeeper keys for quorum TLS. */
+    /** The prefix of the ZooKeeper settings for quorum TLS. */
     public static final String PREFIX = "ssl.quorum.";
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
@@ -110,14 +110,18 @@ public final class PeerTls {
         files.tellOfEnd();
     }
 
-    /** Returns whether one of this server's certificates names one of the hosts. True if a class supplies the context. */
+    /**
+     * Returns whether one of this server's certificates matches one of the hosts. Always true if a configured supplier
+     * class provides the SSL context, because the certificates are then unknown.
+     */
     public boolean isFor(Collection<String> hosts) {
         List<CertificateNames> own = ownNames();
         return own.isEmpty() || own.stream().anyMatch(each -> each.isForAny(hosts));
     }
 
     /**
-     * Predicts whether members with the same settings will reject this server's certificate because of its names.
+     * Predicts whether members with the same settings will reject this server's certificate because of the host names
+     * in it.
      *
      * @param hosts the hosts in this server's own server line
      * @return the cause and the fixes, or empty if the certificate will be accepted
@@ -223,7 +227,10 @@ public final class PeerTls {
             return socket;
         }
 
-        /** Verifies the host name after the handshake, because a supplied context checks only the certificate chain. */
+        /**
+         * Verifies the host name after the handshake, because an SSL context from a supplier class checks only the
+         * certificate chain.
+         */
         private void check(SSLSocket socket) throws IOException {
             try {
                 X509Certificate other = (X509Certificate) socket.getSession().getPeerCertificates()[0];

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * An SSL context built from one version of the key and trust stores.
  *
  * @param context creates the engines
- * @param files the material loaded from the files; empty if a class supplies the context
+ * @param files the material loaded from the files; empty if a configured supplier class provides the context
  * @param text a description for log messages
  */
 record ServerContext(SSLContext context, Optional<FromFiles> files, String text) {
@@ -116,7 +116,7 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
 
     /**
      * Returns a new context for a single connection, which prevents session resumption, so that every connection is
-     * verified. A supplied context is returned unchanged.
+     * verified. A context from a supplier class is returned unchanged.
      *
      * @param check wraps the trust manager with the checks for this peer; not called for a supplied context
      */
@@ -142,17 +142,20 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
                 .orElseThrow();
     }
 
-    /** Returns the server's certificate, or empty if a class supplies the context. */
+    /** Returns the server's certificate, or empty if a supplier class provides the context. */
     Optional<X509Certificate> certificate() {
         return files.map(FromFiles::certificate);
     }
 
-    /** Returns the certificate of each key; empty if a class supplies the context. */
+    /** Returns the certificate of each private key; empty if a supplier class provides the context. */
     List<X509Certificate> leaves() {
         return files.map(FromFiles::leaves).orElse(List.of());
     }
 
-    /** Returns whether the certificate is within its validity period at the given time. True if it is unknown. */
+    /**
+     * Returns whether the certificate is within its validity period at the given time. True if the certificate is
+     * unknown.
+     */
     boolean isValidAt(long wallMillis) {
         Instant at = Instant.ofEpochMilli(wallMillis);
         return certificate()

@@ -38,7 +38,7 @@ public final class ServerTls {
     static final String REVERSE_DNS = "ssl.allowReverseDnsLookup";
     private static final String SCHEME = "ssl.authProvider";
 
-    /** Empty if a class supplies the context, which is then never reloaded. */
+    /** Empty if a configured supplier class provides the SSL context, which is then never reloaded. */
     private final Optional<Files> files;
 
     private final TlsRules rules;
@@ -72,7 +72,7 @@ public final class ServerTls {
         this.current = usable(now.context(files.revocation()), files.keys(), rules);
     }
 
-    /** Rejects DSA keys, the default of older keytool versions, unless a cipher suite for them is enabled. */
+    /** Rejects DSA keys, the default of older keytool versions, unless a DSA cipher suite is enabled. */
     private static ServerContext usable(ServerContext context, StoreSettings keys, TlsRules rules)
             throws StoreException {
         boolean onlyDsa = context.leaves().stream()
@@ -96,7 +96,7 @@ public final class ServerTls {
     /**
      * Returns the settings that a plugin declares for TLS. Their names start with {@code ssl.}.
      *
-     * @param prefix the prefix of the equivalent ZooKeeper keys; {@code ssl.} for the client port
+     * @param prefix the prefix of the equivalent ZooKeeper settings; {@code ssl.} for the client port
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
@@ -142,7 +142,7 @@ public final class ServerTls {
     /**
      * Reads the settings and loads the files.
      *
-     * @param prefix the key prefix for messages, as in {@link #settings}
+     * @param prefix the prefix of the setting names in messages, as in {@link #settings}
      * @throws SettingException if a setting or file is unusable; the message names it and the problem. The exception
      *     has a cause if the problem is in a file, in which case a retry may succeed
      */
@@ -214,7 +214,10 @@ public final class ServerTls {
         tellOfEnd();
     }
 
-    /** Logs a warning if the certificate expires soon. Call periodically, unless {@link #refresh} is called. */
+    /**
+     * Logs a warning if the certificate expires soon. Call periodically, unless {@link #refresh}, which includes this
+     * check, is called periodically.
+     */
     public synchronized void tellOfEnd() {
         current.certificate().flatMap(own -> expiry.at(clock.wallMillis(), own)).ifPresent(LOG::warn);
     }

@@ -234,8 +234,9 @@ final class Stores {
     }
 
     /**
-     * Creates an in-memory store. The runtime fetches the key from its store for each handshake. With PKCS12, which protects a key with
-     * 10,000 hash iterations, that would take many times as long as the handshake itself.
+     * Creates an in-memory store. The runtime fetches the key from its store for each handshake. The store type is not
+     * PKCS12, which protects a key with 10,000 hash iterations: fetching the key would then take many times as long as
+     * the handshake itself.
      */
     private static KeyStore empty() {
         try {

@@ -28,11 +28,14 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
 
     private static final String NEWEST = "TLSv1.3";
     /**
-     * The default protocols for clients and between servers. TLS 1.2 is included because ZooKeeper before 3.9 enables
-     * no other version.
+     * The default protocols for clients and for connections between servers. TLS 1.2 is included because ZooKeeper
+     * before 3.9 enables no other version.
      */
     private static final String EITHER = "TLSv1.3,TLSv1.2";
-    /** Occurs only in the names of suites for TLS 1.2 and earlier; TLS 1.3 suites do not name a key exchange. */
+    /**
+     * A substring that occurs only in the names of cipher suites for TLS 1.2 and earlier. It follows the key exchange
+     * algorithm, which the names of TLS 1.3 suites omit.
+     */
     private static final String BEFORE_NEWEST = "_WITH_";
 
     /** The default suites of Apache ZooKeeper 3.9, in the same order. */
@@ -96,7 +99,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     /**
      * Reads the settings of a server.
      *
-     * @param prefix the prefix of the equivalent ZooKeeper keys
+     * @param prefix the prefix of the equivalent ZooKeeper settings
      * @param supported the protocols and cipher suites that the Java runtime supports
      */
     static TlsRules read(Settings settings, String prefix, SSLParameters supported) {

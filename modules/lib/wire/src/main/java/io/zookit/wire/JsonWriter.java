@@ -22,7 +22,10 @@ public final class JsonWriter {
 
     /** The layout and escaping of the output. */
     public enum Style {
-        /** The indented layout of Apache ZooKeeper's admin server, whose output scripts search by line. */
+        /**
+         * The indented layout of Apache ZooKeeper's admin server, which scripts rely on when they search the output
+         * line by line.
+         */
         INDENTED,
         /** One line without spaces. */
         COMPACT,

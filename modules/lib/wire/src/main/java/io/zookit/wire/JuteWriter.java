@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes jute values to a growable array that is meant to be reused. Not thread-safe.
  *
- * <p>A writer can be configured not to copy large buffers. It then keeps references to them and records their positions
- * in the output. The output must then be retrieved with {@link #takeParts}.
+ * <p>A writer can be configured not to copy large buffers. It then <em>shares</em> such a buffer: it keeps a reference
+ * to the buffer and records the buffer's position in the output. The output of such a writer must be retrieved with
+ * {@link #takeParts}.
  */
 public final class JuteWriter {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -241,14 +242,18 @@ public final class JuteWriter {
         writeRaw(source, offset, length);
     }
 
-    /** Writes a range of an array as a buffer. The array must never change, because a large range is shared. */
+    /**
+     * Writes a range of an array as a buffer. The array must never change, because a large range is shared rather than
+     * copied.
+     */
     public void writeUnchanging(byte[] source, int offset, int length) {
         writeInt(length);
         writeOrShare(source, offset, length);
     }
 
     /**
-     * Writes a vector whose elements are already encoded. The array must never change, because a large one is shared.
+     * Writes a vector whose elements are already encoded. The array must never change, because a large array is shared
+     * rather than copied.
      */
     public void writeEncodedVector(int count, byte[] elements) {
         writeInt(count);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serverId the server id; negative for an observer without one
  * @param protocolVersion the learner's protocol version; 1 before ZooKeeper 3.4
- * @param configVersion the version of its ensemble configuration, or 0 if it sent none
+ * @param configVersion the version of the learner's ensemble configuration, or 0 if the learner sent none
  */
 public record LearnerInfo(long serverId, int protocolVersion, long configVersion) {
     /** The protocol version that this server implements. */

@@ -188,7 +188,7 @@ public final class QuorumCodec {
         return data;
     }
 
-    /** Decodes a REQUEST, the only packet whose identities are used, in a single pass. */
+    /** Decodes a REQUEST in a single pass. It is the only packet type whose list of client identities is used. */
     private static QuorumMessage request(ByteBuffer dataAndIds, int dataLength) {
         if (dataLength < REQUEST_HEAD_BYTES) {
             throw new WireFormatException("a REQUEST packet has only " + dataLength + " bytes of data");

@@ -34,7 +34,7 @@ public sealed interface QuorumMessage {
      *
      * @param lastZxid the last zxid in the learner's log, or 0
      * @param currentEpoch the learner's current epoch, or -1 if this message must not count toward the quorum, for
-     *     example because it had already accepted the new epoch
+     *     example because the learner had already accepted the new epoch
      */
     record AckEpoch(long lastZxid, int currentEpoch) implements QuorumMessage {}
 
@@ -64,7 +64,10 @@ public sealed interface QuorumMessage {
     /** Leader to follower: log this transaction. */
     record Proposal(long zxid, byte[] txn) implements QuorumMessage {}
 
-    /** Follower to leader: the log is durable up to {@code zxid}. With counter 0, it acknowledges {@link NewLeader}. */
+    /**
+     * Follower to leader: the log is durable up to {@code zxid}. If the counter of the zxid is 0, the message
+     * acknowledges {@link NewLeader}.
+     */
     record Ack(long zxid) implements QuorumMessage {}
 
     /** Leader to follower: the transaction is committed. */
@@ -132,11 +135,15 @@ public sealed interface QuorumMessage {
      * Leader to learner, directly before {@link UpToDate}: this leader logs every session move as a transaction and accepts {@link RenewLeases}. A
      * Zookit extension, sent only to a learner that has set {@link LearnerInfo#SESSION_FENCING}.
      *
-     * @param previousEpoch the leader's current epoch before this one; no epoch between the two has committed a transaction
+     * @param previousEpoch the leader's current epoch at the time it was elected; no transaction was committed in any
+     *     epoch between that epoch and the new epoch
      */
     record SessionFencing(long previousEpoch) implements QuorumMessage {}
 
-    /** Learner to leader: restart the timeout of these sessions. A Zookit extension, sent only after {@link SessionFencing}. */
+    /**
+     * Learner to leader: renew the leases (time-limited permissions to serve a session) of these sessions and restart
+     * their timeouts. A Zookit extension, sent only after {@link SessionFencing}.
+     */
     record RenewLeases(List<TouchedSession> sessions) implements QuorumMessage {}
 
     /**

@@ -77,7 +77,7 @@ abstract class ActiveRole {
 
     void received(long link, QuorumMessage message) {}
 
-    /** Called when more of the log, the epochs or the sync mark has become durable. */
+    /** Called when a write of the log, the epochs or the {@link SyncMark} has become durable. */
     void durableChanged() {}
 
     /** Called after a truncation and reload, and after a snapshot was installed or abandoned. */

@@ -92,8 +92,8 @@ final class Broadcast implements BroadcastState {
             return false;
         }
         if (begun && !full && nextLeader == Membership.NO_SERVER && Zxid.epoch(zxid) > epoch) {
-            // The proposer requests a later epoch. Record it as this server's accepted epoch, which forces the next
-            // leader that this server joins to choose an even higher epoch.
+            // The caller requests a later epoch, because restored data requires one. Record that epoch as this server's
+            // accepted epoch, which forces the next leader that this server joins to choose an even higher epoch.
             core.epochs.accept(Zxid.epoch(zxid));
             core.startElection("restored data requires an epoch after " + Zxid.epoch(zxid));
             return false;
@@ -166,7 +166,8 @@ final class Broadcast implements BroadcastState {
 
     /**
      * Returns the highest zxid that can be committed now. Transactions before a pending reconfiguration need a quorum
-     * of the old membership. The reconfiguration needs quorums of both, and the result never goes beyond it.
+     * of the old membership. The reconfiguration itself needs quorums of both the old and the new membership, and the
+     * result never exceeds its zxid.
      */
     private long committable() {
         long reached = newestWith(core.committedQuorum());
@@ -270,9 +271,9 @@ final class Broadcast implements BroadcastState {
     }
 
     /**
-     * Steps down for the designated leader, but only after the reconfiguration is committed locally, which can be later
-     * than on a quorum of other servers. Waiting ensures that a local client that requested the reconfiguration gets
-     * its response before this server stops serving.
+     * Steps down in favor of the designated leader, but only after the reconfiguration is committed locally. The local
+     * commit can come later than the commit on a quorum of other servers. Waiting ensures that a local client that
+     * requested the reconfiguration gets its response before this server stops serving.
      */
     private void handOverIfDone() {
         core.commit(committedZxid);

@@ -5,7 +5,8 @@ import io.zookit.model.Zxid;
 /**
  * Ensures that a server never discards a transaction that it knows to be committed. The <em>commit floor</em> is the
  * highest zxid known to be committed. A leader may truncate this server's log only above that zxid. If a leader's log
- * ends below it, the leader lacks committed data, and this server refuses to follow it even though a quorum elected it.
+ * ends below it, the leader lacks committed data, and this server refuses to follow that leader even though a quorum
+ * elected it.
  *
  * <p>Zab guarantees that no leader's history ends below the floor unless a majority of the voters has lost its data. In
  * that case an empty server may become the leader, and the floor prevents it from erasing the data on the remaining
@@ -61,7 +62,10 @@ final class CommitFloor {
         saveIfDue();
     }
 
-    /** Clears the floor of a history that is about to be discarded. The storage saves this before the discard. */
+    /**
+     * Clears the floor of a history that is about to be discarded. The storage saves the cleared floor first, and then
+     * discards the history.
+     */
     void reset() {
         zxid = 0;
         savedZxid = 0;
@@ -69,7 +73,10 @@ final class CommitFloor {
         core.effects.saveCommitted(savedZxid, savedOrigin);
     }
 
-    /** Returns the origin that this server reports. It is unknown until a commit makes the first transaction final. */
+    /**
+     * Returns the {@link HistoryOrigin} that this server reports. It is unknown until the first transaction is
+     * committed.
+     */
     long origin() {
         return zxid == 0 ? HistoryOrigin.UNKNOWN : core.log.origin();
     }
@@ -80,8 +87,8 @@ final class CommitFloor {
      */
     private long dueMillis() {
         boolean firstOrigin = savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN;
-        // A history with a write takes precedence over one with only sessions (EmptyHistoryRule), but only once the
-        // write is known to be committed.
+        // Save a newly committed first client write immediately too. A history with a client write takes precedence
+        // over one with only session transactions (EmptyHistoryRule), but only once the write is known to be committed.
         boolean firstWrite = savedZxid < core.log.firstWriteZxid() && core.log.firstWriteZxid() <= zxid;
         return firstOrigin || firstWrite ? core.nowMillis() : saveMillis;
     }
@@ -106,7 +113,7 @@ final class CommitFloor {
     /**
      * Returns whether a history that ends at a zxid would lack committed transactions, and reports the conflict if so.
      *
-     * @param leader the leader that requests this history
+     * @param leader the leader that wants this server to adopt that history
      */
     boolean forbids(long leader, long lastZxid) {
         if (lastZxid >= zxid) {
@@ -133,7 +140,7 @@ final class CommitFloor {
         }
     }
 
-    /** Reports a leader whose zxids are above the floor but whose history contains no data. */
+    /** Reports a conflict with a leader whose zxids are above the floor but whose history contains no client writes. */
     void meetsEmpty(long leader) {
         say(leader, "server " + leader + " is the leader but has no data, while this server has committed data");
     }
@@ -145,7 +152,7 @@ final class CommitFloor {
         sayMillis = Long.MIN_VALUE;
     }
 
-    /** Reports a voter whose committed history has a different origin. */
+    /** Reports a conflict with a voter whose committed history has a different origin. */
     void meetsForeignHistory(long serverId) {
         if (core.election.hasNoWrites(serverId)) {
             discardDueMillis = Math.min(discardDueMillis, core.nowMillis() + DISCARD_PATIENCE_MILLIS);

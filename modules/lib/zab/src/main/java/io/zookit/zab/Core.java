@@ -34,7 +34,10 @@ final class Core {
 
     private final Random random;
 
-    /** Links of learners that connected before this server became the leader, with their first message if any. */
+    /**
+     * Links of learners that connected before this server became the leader, each with its first message if one has
+     * arrived.
+     */
     private final Map<Long, @Nullable QuorumMessage> earlyLearners = new LinkedHashMap<>();
 
     private Membership membership;
@@ -74,8 +77,8 @@ final class Core {
     private boolean abstains;
 
     /**
-     * Whether this server is allowed to vote despite {@code abstains} when too few servers have data for a quorum and
-     * every voter has responded.
+     * Whether this server is allowed to vote despite {@code abstains} when the servers with data are too few to form a
+     * quorum and every voter has responded.
      */
     private final boolean mayHelp;
 
@@ -124,7 +127,10 @@ final class Core {
         return settings.serverId();
     }
 
-    /** Returns whether the storage is stalled. Such a server can neither lead nor help to elect a leader. */
+    /**
+     * Returns whether the storage is stalled. A server with stalled storage can neither lead nor help to elect a
+     * leader.
+     */
     boolean storageIsStalled() {
         return storage.hangs(nowMillis);
     }
@@ -160,7 +166,8 @@ final class Core {
     }
 
     /**
-     * Drops the pending reconfiguration because the leader's history has replaced the local history that contained it.
+     * Drops the pending reconfiguration because the leader's history has replaced the local history that contained the
+     * reconfiguration.
      */
     void forgetProposed() {
         proposedMembership(null);
@@ -178,8 +185,8 @@ final class Core {
     }
 
     /**
-     * Activates a membership and commits the zxid that decides it. The membership is set first, so a listener that is
-     * notified of the commit already sees it.
+     * Activates a membership and commits its reconfiguration transaction. The membership is set first, so a listener
+     * that is notified of the commit already sees the new membership.
      */
     void adoptWith(long zxid, Membership next) {
         boolean changed = next != membership && !next.equals(membership);
@@ -401,7 +408,7 @@ final class Core {
 
     /**
      * Returns whether this server abstains from elections because it lacks all or part of the data and may have lost
-     * it. It is treated as down until a leader has synchronized it.
+     * transactions. Such a server is treated as down until it has synchronized with a leader.
      */
     boolean abstains() {
         return abstains;
@@ -412,7 +419,7 @@ final class Core {
         return abstains || syncMark.isPart();
     }
 
-    /** Saves the sync mark that applies when this server starts to follow a leader. */
+    /** Saves a {@link SyncMark} if this server lacks data when it starts to follow a leader. */
     void markMissingData(long leader) {
         if (abstains) {
             syncMark.make(Unsynced.YES);
@@ -430,17 +437,17 @@ final class Core {
     }
 
     /**
-     * Returns whether a history that ends at a zxid is acceptable for a leader: it must not end below the commit floor,
-     * and must not be empty if this server has part of the data.
+     * Returns whether a server whose history ends at the given zxid is acceptable as the leader. That history must not
+     * end below this server's {@link CommitFloor}, and must not be empty if this server has part of the data.
      */
     boolean mayLeadWith(long lastZxid) {
         return lastZxid >= floor.zxid() && (lastZxid > 0 || !syncMark.isPart());
     }
 
     /**
-     * Handles a vote from a server that has data, and returns whether this server starts to abstain because of it. The
-     * operator is notified only if the sender is looking for a leader: a server that joins a running ensemble late
-     * receives the data shortly.
+     * Handles a vote from a server that has data, and returns whether this server starts to abstain because of that
+     * vote. The operator is notified only if the sender is looking for a leader. Otherwise the ensemble is already
+     * running, and this server will receive the data shortly.
      */
     boolean yieldsTo(long serverId, ElectionNotification vote) {
         boolean looking = vote.state() == PeerState.LOOKING;
@@ -475,8 +482,8 @@ final class Core {
     /**
      * Returns whether this leader must step down because its log is empty while a server that is looking for a leader
      * has data and could lead. This happens when empty servers elected a leader before that server started; the new
-     * election then chooses the server with data. That data cannot be from this leader's own epoch; otherwise this
-     * leader would have it too.
+     * election then chooses the server with data. That data cannot be from this leader's own epoch, because this leader
+     * would then have the data too.
      */
     boolean mustStepDownFor(long serverId, ElectionNotification vote) {
         boolean hasData = vote.leader() == serverId && Zxid.counter(vote.zxid()) > 0;
@@ -491,8 +498,8 @@ final class Core {
     /**
      * Returns whether a vote proves that this server has lost its data. That is the case if this server's log is empty,
      * while the sender is looking for a leader and has committed transactions that are all older than this server's
-     * current epoch. That epoch should have started with those transactions. Its participants must therefore have lost
-     * them, and the epoch is invalid.
+     * current epoch. The initial history of that epoch should have contained those transactions. The servers that
+     * formed the epoch must therefore have lost the transactions, and the epoch is invalid.
      */
     boolean provesDataLoss(long serverId, ElectionNotification vote) {
         return mayHelp
@@ -515,8 +522,8 @@ final class Core {
     }
 
     /**
-     * Buffers the first message of an early learner, and closes the link if a second one arrives before the response.
-     * Returns whether the link belongs to an early learner.
+     * Buffers the first message of an early learner (one that connected during the election), and closes the link if a
+     * second message arrives before this server has responded. Returns whether the link belongs to an early learner.
      */
     boolean keepForLater(long link, QuorumMessage message) {
         if (!earlyLearners.containsKey(link)) {

@@ -22,7 +22,10 @@ final class Election {
     /** The round number of a probe, lower than that of any real round. */
     static final long NO_ROUND = 0;
 
-    /** A comment line that precedes the member list in a notification and requests a response from the receiver. */
+    /**
+     * A comment line that precedes the member list in a notification (an election message) and requests a response from
+     * the receiver.
+     */
     private static final String PROBE = "#probe\n";
 
     /**
@@ -42,7 +45,7 @@ final class Election {
     /** Voters that are currently acting as observers. */
     private final SortedSet<Long> observing = new TreeSet<>();
 
-    /** The history origins that voters with committed data have reported, including unknown origins. */
+    /** The {@link HistoryOrigin} that each voter with committed data has reported, including unknown origins. */
     private final Map<Long, Long> origins = new TreeMap<>();
 
     /** The first client write that each voter in {@code origins} has reported. */
@@ -131,7 +134,10 @@ final class Election {
         return origins.containsKey(serverId);
     }
 
-    /** Returns whether a voter has reported a history without client writes, which it is likely to discard. */
+    /**
+     * Returns whether a voter has reported a history without client writes. The voter is likely to discard such a
+     * history (see {@link EmptyHistoryRule}).
+     */
     boolean hasNoWrites(long serverId) {
         FirstWrite reported = firstWrites.get(serverId);
         return reported != null && !reported.exists();
@@ -148,7 +154,7 @@ final class Election {
     }
 
     /**
-     * Returns whether a voter has committed data with a different origin than this server's. Neither may ever
+     * Returns whether a voter has committed data with a different origin than this server's. Neither server may ever
      * synchronize from the other: equal zxids could denote different transactions, and the histories would mix.
      */
     boolean hasForeignHistory(long serverId) {
@@ -236,8 +242,8 @@ final class Election {
     }
 
     /**
-     * Probes silent voters with a vote of {@link #NO_ROUND}. Every server responds to a vote from an earlier round and
-     * otherwise ignores it, which distinguishes a working link from a half-open one.
+     * Probes silent voters with a vote of {@link #NO_ROUND}. Every server responds to a vote from an earlier round but
+     * does not count that vote. The response distinguishes a working link from a half-open one.
      */
     void probeSilentVoters() {
         for (long voter : core.voters()) {

@@ -10,7 +10,7 @@ import io.zookit.wire.PeerState;
  *
  * <p>Normally a committed transaction is never discarded ({@link CommitFloor}). The exception is needed when empty
  * servers start before the server that has the real data. The empty servers can elect a leader and commit session
- * transactions, and the server with the real data could then never join them.
+ * transactions, and the server with the real data could then never join the ensemble.
  *
  * <p>No client write is lost, because the discarding server has neither logged nor acknowledged one. The server keeps
  * its epochs and is then treated like any server that has lost its data. Its sessions expire.
@@ -27,7 +27,10 @@ final class EmptyHistoryRule {
         this.enabled = enabled;
     }
 
-    /** Returns whether this server has a history that it may discard. An acknowledged reconfiguration that is still undecided prevents that. */
+    /**
+     * Returns whether this server has a history that it may discard. It may not discard a history with a
+     * reconfiguration that it has acknowledged and that is not yet known to be committed.
+     */
     boolean mayDiscard() {
         Membership proposed = core.proposedMembership();
         return enabled
@@ -63,9 +66,9 @@ final class EmptyHistoryRule {
 
     /**
      * Returns whether another server has a committed write in a history that may be unrelated to this server's. Only
-     * equal origins prove that two histories are related, because unrelated histories use the same zxids. Discarding
-     * this server's history is safe even if the other history does continue it, because the quorum that holds the write
-     * also holds every earlier transaction.
+     * equal {@link HistoryOrigin} values prove that two histories are related, because unrelated histories use the same
+     * zxids. Discarding this server's history is safe even if the other history does continue it, because the quorum
+     * that holds the write also holds every earlier transaction.
      */
     private boolean hasDataOfUnprovenOrigin(long serverId) {
         FirstWrite theirs = core.election.firstWriteOf(serverId);

@@ -14,8 +14,9 @@ import java.util.TreeSet;
  *
  * <ul>
  *   <li>The server is a voter only in the proposed membership.
- *   <li>The reconfiguration cannot have been committed, because so many servers lack it that the others cannot form a
- *       quorum. By accepting the new epoch, those servers have promised not to acknowledge it later.
+ *   <li>The reconfiguration cannot have been committed, because so many servers lack it that the remaining servers
+ *       cannot form a quorum. By accepting the new epoch, the servers that lack the reconfiguration have promised not
+ *       to acknowledge it later.
  * </ul>
  *
  * <p>The exception is safe: without the reconfiguration, every committed transaction was acknowledged by a quorum of
@@ -29,8 +30,8 @@ final class EpochAcceptance {
     private final long historyEnd;
 
     /**
-     * The zxid of the pending reconfiguration, or 0. A membership from a configuration file is not a transaction and is
-     * in no log, so it also gives 0.
+     * The zxid of the pending reconfiguration, or 0. The value is also 0 if the pending membership comes from a
+     * configuration file, because such a membership is not a transaction and is in no log.
      */
     private final long changeZxid;
 
@@ -83,8 +84,8 @@ final class EpochAcceptance {
     }
 
     /**
-     * Returns whether a learner's newer history can no longer be ignored, because enough servers have the
-     * reconfiguration that it may be committed.
+     * Returns whether a learner's newer history can no longer be ignored, because so many servers have the
+     * reconfiguration that it may have been committed.
      */
     boolean isOvertakenBy(Learner learner) {
         return ahead.contains(learner.serverId())

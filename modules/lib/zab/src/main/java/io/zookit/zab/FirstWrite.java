@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the first client write in a server's transaction history. Session transactions, failed requests and
  * reconfigurations do not count as writes. A history without writes may be discarded if it conflicts with a history
- * that has them ({@link EmptyHistoryRule}).
+ * that has writes ({@link EmptyHistoryRule}).
  *
  * <p>Election votes carry this value as a comment line in their membership text, between the member list and the
  * {@link HistoryOrigin}. Servers without this extension ignore the comment.
@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param committed whether the write is known to be committed
  */
 public record FirstWrite(long zxid, boolean committed) {
-    /** The zxid of a history without a write. */
+    /** The value of {@code zxid} for a history without a write. */
     public static final long NO_ZXID = Long.MAX_VALUE;
 
-    /** The zxid of a history that must be assumed to hold writes. */
+    /**
+     * The value of {@code zxid} for a history whose first write is unknown. Such a history is assumed to contain
+     * writes.
+     */
     public static final long UNKNOWN_ZXID = 0;
 
     private static final Pattern LINE = Pattern.compile("\n#firstWrite=([0-7]?[0-9a-f]{1,15})( committed)?\n");
@@ -52,7 +55,8 @@ public record FirstWrite(long zxid, boolean committed) {
     }
 
     /**
-     * Describes this server's own history. Epoch 0 belongs to a standalone server, whose whole log is committed.
+     * Returns the first write of this server's own history. A write in epoch 0 always counts as committed, because that
+     * epoch belongs to a standalone server, whose whole log is committed.
      *
      * @param floorZxid the newest transaction that is known to be committed
      */
@@ -72,7 +76,7 @@ public record FirstWrite(long zxid, boolean committed) {
         return zxid != NO_ZXID;
     }
 
-    /** Returns the comment for a vote. The origin must follow it. */
+    /** Returns the comment line for a vote. The {@link HistoryOrigin} comment must follow this line. */
     String comment() {
         return "\n#firstWrite=" + Long.toHexString(zxid) + (committed ? " committed" : "");
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * Describes which zxids a server's log contains, without holding the transactions themselves. The zxids within an epoch
  * are consecutive, so only the last zxid of each epoch is recorded.
  *
- * @param afterZxid the zxid after which all transactions up to {@code lastZxid} can be read from the log. It is the
+ * @param afterZxid the zxid after which all transactions up to {@code lastZxid} can be read from the log. This is the
  *     zxid of a snapshot or of the oldest log record, or 0
  * @param lastZxid the last transaction in the log or the snapshot, or 0 if there is none
  * @param epochEnds the last zxid of each epoch that has transactions in the log, in ascending order; the last element
@@ -74,7 +74,10 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
         return epochEnds.size() < 2 ? afterZxid : epochEnds.get(epochEnds.size() - 2);
     }
 
-    /** Returns the oldest known zxid: the first in the log or the start of the log, or 0 if there is none. */
+    /**
+     * Returns the oldest known zxid: the first zxid of the oldest epoch in the log, or {@code afterZxid} if that is
+     * higher or the log is empty.
+     */
     long firstZxid() {
         return epochEnds.isEmpty() ? afterZxid : Math.max(afterZxid, Zxid.of(Zxid.epoch(epochEnds.get(0)), 1));
     }
@@ -124,8 +127,8 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
     }
 
     /**
-     * Returns the zxid that has about the given number of transactions after it, counted as in {@link #countAfter}, or
-     * 0 if the history is shorter.
+     * Returns the zxid that is followed by about the given number of transactions, counted as in {@link #countAfter},
+     * or 0 if the history is shorter.
      */
     long before(long transactions) {
         long left = transactions;

@@ -15,12 +15,13 @@ import java.util.Set;
  *       That connection carries no transactions, so a response arrives even if the quorum connection is congested or
  *       this server's disk is slow.
  *   <li>After the whole timeout, the learner <em>suspects</em> the leader, and probes all voters.
- *   <li>The leader has failed once a quorum suspects it or no longer follows it. A fault that affects only a minority therefore starts no election.
+ *   <li>The leader is considered failed once a quorum of voters either suspects the leader or no longer follows it. A
+ *       fault that affects only a minority therefore starts no election.
  * </ol>
  *
- * <p>Safety does not depend on this timing. A server responds to a session only while it holds a time-limited lease for
- * it. A replaced leader and its learners cannot renew these leases without a quorum, and the next leader grants every
- * session its full timeout.
+ * <p>Safety does not depend on this timing. A server responds to a session only while the server holds a time-limited
+ * lease for that session. A replaced leader and its learners cannot renew these leases without a quorum, and the next
+ * leader grants every session its full timeout.
  */
 final class LeaderMonitor {
     private final Core core;

@@ -38,7 +38,7 @@ final class Leading extends ActiveRole {
 
     private final EpochAcceptance acceptance;
 
-    /** Voters that are ahead of this server, follow another leader, or have started a new election. */
+    /** Voters that have a newer history than this server, follow another leader, or have started a new election. */
     private final SortedSet<Long> lost = new TreeSet<>();
 
     /** The last zxid of this leader's initial history. */
@@ -541,15 +541,15 @@ final class Leading extends ActiveRole {
     // ---- votes
 
     /**
-     * Steps down if this leader has no data and the sender has. Also steps down, without waiting for the timeout, as
-     * soon as too few voters support this server for it to reach a quorum.
+     * Steps down if this leader has no data but the sender of the vote does. Also steps down, without waiting for the
+     * timeout, as soon as too few voters support this server for it to reach a quorum.
      */
     @Override
     void voteReceived(long serverId, ElectionNotification vote) {
         if (core.mustStepDownFor(serverId, vote)) {
             core.startElection("server " + serverId + " has data, and this leader has none");
-            // Pass the vote to the new election. The sender will not resend it, and without it the empty servers would
-            // elect each other again.
+            // Pass the vote to the new election. The sender will not resend the vote, and without it the servers that
+            // have no data would elect each other again.
             core.role().voteReceived(serverId, vote);
             return;
         }

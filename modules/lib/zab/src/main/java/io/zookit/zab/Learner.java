@@ -68,8 +68,9 @@ final class Learner {
     }
 
     /**
-     * Returns the id under which the replica receives this learner's current requests: the link id, with the relay channel in the upper half. Each
-     * observer behind a follower thus owns its sessions separately.
+     * Returns the id under which the replica receives this learner's current requests: the link id, with the number of
+     * the current {@link QuorumMessage.RelayChannel} in the upper 32 bits. Each observer whose requests a follower
+     * relays thus has its own id as a session owner.
      */
     long source() {
         return link | (long) channel << Integer.SIZE;
@@ -110,8 +111,8 @@ final class Learner {
     }
 
     /**
-     * Returns whether heartbeats are expected from the learner. They are expected from the time it is sent a heartbeat
-     * timeout until it confirms that it has disabled its heartbeats.
+     * Returns whether heartbeats are expected from the learner. They are expected from the time the leader sends the
+     * learner a heartbeat timeout until the learner confirms that it has disabled its heartbeats.
      */
     boolean sendsHeartbeats() {
         return sendsHeartbeats;
@@ -121,7 +122,7 @@ final class Learner {
         sendsHeartbeats = sends;
     }
 
-    /** Returns when the last message arrived, by {@link HeartbeatTimer#activeMillis}. */
+    /** Returns when the last message arrived, as measured by {@link HeartbeatTimer#activeMillis}. */
     long receivedMillis() {
         return receivedMillis;
     }
@@ -161,7 +162,7 @@ final class Learner {
         this.step = Step.ACCEPTED;
     }
 
-    /** Records that the learner must wait because too many others are synchronizing. */
+    /** Records that the learner must wait because too many other learners are synchronizing. */
     void throttle() {
         throttled = true;
     }
@@ -216,8 +217,8 @@ final class Learner {
     }
 
     /**
-     * Returns the read deadline. There is none while the history is being streamed, or while the synchronized learner
-     * waits for the others.
+     * Returns the time by which the learner's next message must arrive. There is no deadline while the history is being
+     * streamed, or while the synchronized learner waits for a quorum to synchronize.
      */
     long deadlineMillis() {
         return step == Step.STREAMING || step == Step.SYNCED ? Long.MAX_VALUE : deadlineMillis;
@@ -309,7 +310,7 @@ final class Learner {
         return true;
     }
 
-    /** Makes the next ping part of the current round of {@code SyncRounds}. */
+    /** Makes the next ping part of the current round of pings with which {@link SyncRounds} confirms the leader. */
     void joinRound() {
         roundPing = pingsSent + 1;
     }

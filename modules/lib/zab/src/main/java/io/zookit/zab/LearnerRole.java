@@ -65,12 +65,13 @@ abstract class LearnerRole extends ActiveRole {
     private boolean supervised;
 
     /**
-     * Whether the leader has committed a transaction of its own epoch, which proves that it has a quorum. From then on
-     * its commits can be applied before UPTODATE, instead of being held in memory until the whole history has arrived.
+     * Whether the leader has committed a transaction of its own epoch, which proves that it has a quorum. From then on,
+     * committed transactions can be applied without waiting for UPTODATE, instead of being held in memory until the
+     * whole history has arrived.
      */
     private boolean established;
 
-    /** The leader's announcement of session fencing; {@code null} if it lacks the extension. */
+    /** The leader's {@link QuorumMessage.SessionFencing} message; {@code null} if the leader lacks that extension. */
     private QuorumMessage.@Nullable SessionFencing fencing;
 
     private long historyEnd;
@@ -80,8 +81,8 @@ abstract class LearnerRole extends ActiveRole {
 
     /**
      * A pending exit from this role, caused by a reconfiguration. The exit is delayed until the reconfiguration is
-     * committed locally, so that a client that requested it through this server gets its response before the server
-     * stops serving.
+     * committed locally, so that a client that requested the reconfiguration through this server gets its response
+     * before the server stops serving.
      */
     private record Departure(long zxid, String reason, long nextLeader) {}
 
@@ -138,7 +139,7 @@ abstract class LearnerRole extends ActiveRole {
      * Called when this server starts serving, before it passes the leader's commits to the replica.
      *
      * @param relayFencing the leader's announcement of session fencing, or {@code null} unless the leader supports both
-     *     fencing and relay channels
+     *     fencing and {@link QuorumMessage.RelayChannel}
      */
     void serving(long epoch, long committedZxid, QuorumMessage.@Nullable SessionFencing relayFencing) {}
 
@@ -153,7 +154,7 @@ abstract class LearnerRole extends ActiveRole {
     /**
      * Sends a request, a revalidation or a lease renewal to the leader.
      *
-     * @param from the link of the observer that has sent it, or {@link RelayedRequests#OWN}
+     * @param from the link of the observer that sent the request, or {@link RelayedRequests#OWN}
      */
     void sendRequest(long from, QuorumMessage request) {
         if (supervised) {
@@ -162,7 +163,7 @@ abstract class LearnerRole extends ActiveRole {
         send(request);
     }
 
-    /** Returns whether a message of the leader was a response for an observer, and has been passed on. */
+    /** Forwards a message from the leader if it is a response for an observer, and returns whether it was. */
     boolean relays(QuorumMessage message) {
         return false;
     }
@@ -400,7 +401,8 @@ abstract class LearnerRole extends ActiveRole {
             long last = history.ownEnd();
             boolean hides = last != core.log.lastZxid();
             boolean counts = !promisedBefore && core.isWitnessFor(leader) && !hides;
-            // An incomplete server has at most a partially transferred history, so it reports epoch 0.
+            // A server that has lost data or has only part of it holds at most a partially transferred history, so it
+            // reports epoch 0.
             int current = core.isIncomplete() ? 0 : (int) core.epochs.current();
             send(new QuorumMessage.AckEpoch(last, counts ? current : -1));
         }

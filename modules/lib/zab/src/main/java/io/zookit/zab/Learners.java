@@ -58,7 +58,10 @@ final class Learners {
         return byLink.size();
     }
 
-    /** Returns the number of learners that are being synchronized with a snapshot, or without one. */
+    /**
+     * Returns the number of learners that are being synchronized with a snapshot (if the argument is true) or with
+     * transactions only (if it is false).
+     */
     long synchronizing(boolean snapshot) {
         return byLink.values().stream()
                 .filter(learner -> learner.isSynchronizing(snapshot))
@@ -122,7 +125,7 @@ final class Learners {
 
     /**
      * Records a learner's first message, and drops the earlier links of the same server. That server has abandoned
-     * those links, even if they still appear open. A learner without a server id is assigned a negative one.
+     * those links, even if they still appear open. A learner without a server id is assigned a negative id.
      *
      * @param supervises whether this side offers heartbeats, member reports and leader transfer
      */
@@ -153,8 +156,8 @@ final class Learners {
     }
 
     /**
-     * Drops each learner whose unconfirmed bytes exceed the limit. At a quarter of the limit the learner is pinged, so
-     * that its response confirms the receipt of those bytes.
+     * Drops each learner that has been sent too many bytes without confirming their receipt. At a quarter of that limit
+     * the learner is pinged, so that its response confirms the receipt of those bytes.
      */
     void dropSlow(long lastProposed) {
         long most = core.settings.linkBytesMax();

@@ -21,7 +21,10 @@ final class LocalLog {
     private final ZabEffects effects;
     private final RecentLog recent;
 
-    /** The history up to some transaction of the newest epoch. {@link #lastZxid} extends it to its current end. */
+    /**
+     * The history up to some transaction of the newest epoch. The current history is this one extended to
+     * {@link #lastZxid}.
+     */
     private History base;
 
     private long lastZxid;
@@ -112,7 +115,8 @@ final class LocalLog {
     /** Records that the log is durable up to a zxid. Returns whether the role must be notified of progress. */
     boolean appended(long zxid) {
         if (work == Work.INSTALLING) {
-            // Record it anyway: the snapshot may be abandoned, and the storage will not report this append again.
+            // Record the durable zxid even during a snapshot installation: the snapshot may be abandoned, and the
+            // storage will not report this append again.
             durableZxid = Math.max(durableZxid, zxid);
             return false;
         }
@@ -130,7 +134,9 @@ final class LocalLog {
         effects.truncate(zxid);
     }
 
-    /** Removes the whole history, snapshots included. The storage reports it like a truncation to 0. */
+    /**
+     * Removes the whole history, snapshots included. The storage reports completion as it does for a truncation to 0.
+     */
     void discard() {
         Check.state(!isBusy(), "the log is discarded while it is being truncated or replaced");
         work = Work.TRUNCATING;

@@ -37,7 +37,10 @@ final class Looking extends ActiveRole {
     private boolean knownOnly;
 
     private Vote initial = new Vote(Membership.NO_SERVER, 0, 0);
-    /** The designated leader for which this server has voted first, or {@link Membership#NO_SERVER}. */
+    /**
+     * The leader that a reconfiguration or a leader transfer designated and for which this server cast its first vote,
+     * or {@link Membership#NO_SERVER}.
+     */
     private long designated = Membership.NO_SERVER;
 
     private boolean voting;
@@ -120,7 +123,8 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Starts voting after the retry delay, but not while the log is being truncated or replaced and its end is unknown.
+     * Starts voting after the retry delay, but not while the log is being truncated or replaced, because the last zxid
+     * is then unknown.
      */
     private void beginIfReady() {
         if (!voting && !core.log.isBusy() && core.nowMillis() >= beginMillis) {
@@ -163,7 +167,7 @@ final class Looking extends ActiveRole {
 
     /**
      * Returns the initial vote. A voter votes for itself and an observer for no server. A server that is not yet a
-     * member has no candidate but still reports its history.
+     * member votes for no candidate but still reports its own transaction history.
      */
     private Vote ownVote() {
         long id = core.serverId();
@@ -234,9 +238,9 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Joins the later round of a server that has no candidate and may need one from this server. An example is a voter
-     * of the proposed membership that has not received that membership yet. Joining is necessary because that server
-     * ignores votes from earlier rounds.
+     * Advances to the later election round of a server that has no candidate and may need to adopt this server's
+     * candidate. An example is a server that is a voter in the proposed membership but has not received that membership
+     * yet. Joining is necessary because that server ignores votes from earlier rounds.
      */
     private void joinRound(ElectionNotification received) {
         if (received.state() == PeerState.LOOKING && received.round() > core.election.round()) {
@@ -276,8 +280,9 @@ final class Looking extends ActiveRole {
 
     /**
      * Votes although this server has lost its data, if the servers that still have data are too few for a quorum. Once
-     * every voter has responded, no newer history can appear, so this server votes for the server with the newest one.
-     * While even one voter is missing, that voter may have a better history, and this server continues to abstain.
+     * every voter has responded, no newer history can appear, so this server votes for the server with the newest
+     * history. While even one voter is missing, that voter may have a better history, and this server continues to
+     * abstain.
      *
      * @return whether this server has voted
      */
@@ -341,10 +346,11 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Returns whether a vote is better than another. Voters of both memberships may lead, because the joint quorum may
-     * need any of them. While {@code knownOnly} is set, a voter of the active membership wins even with an older
-     * history; discovery rejects it if the history is too old. A candidate that lacks committed transactions never
-     * wins, because a later epoch that did not start with them was formed by servers that had lost their data.
+     * Returns whether a vote is better than another. During a reconfiguration, voters of both the active and the
+     * proposed membership may lead, because the joint quorum may need any of those voters. While {@code knownOnly} is
+     * set, a voter of the active membership wins even with an older history; the discovery phase rejects that leader if
+     * its history is too old. A candidate that lacks committed transactions never wins, even with a later epoch: an
+     * epoch that started without those transactions was formed by servers that had lost their data.
      */
     private boolean beats(Vote vote, Vote other) {
         if (!core.mayLeadWith(vote.zxid())) {
@@ -357,8 +363,8 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Returns whether a candidate is a voter of the active membership. Servers that have not received a pending
-     * reconfiguration vote for no other candidate.
+     * Returns whether a candidate is a voter of the active membership. A server that has not received a pending
+     * reconfiguration can vote only for such a candidate.
      */
     private boolean isKnown(Vote vote) {
         return core.membership().weight(vote.leader()) > 0;
@@ -408,7 +414,9 @@ final class Looking extends ActiveRole {
         return best;
     }
 
-    /** Returns whether so many servers are known to vote differently that the rest are no quorum. */
+    /**
+     * Returns whether so many servers are known to vote differently that the remaining servers cannot form a quorum.
+     */
     private boolean isOpposed(Vote vote) {
         return !core.quorum()
                 .holds(id -> (agrees(id, vote) || !ofRound.containsKey(id)) && !core.election.onlyObserves(id));
@@ -436,8 +444,9 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's {@link HistoryOrigin}: a server with
-     * committed data that followed a candidate on the votes of others could mix two histories, or replace its own.
+     * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's
+     * {@link HistoryOrigin}: if a server with committed data followed a candidate based only on other servers' votes,
+     * it could mix two unrelated histories or lose its own history.
      */
     private boolean awaitsOriginOf(long candidate) {
         return candidate != core.serverId()
@@ -457,9 +466,9 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Handles a notification from a server that is following or leading, in this round or another. An undecided
-     * reconfiguration in the local log does not prevent joining: a leader that lacks the reconfiguration has a quorum
-     * of the preceding membership.
+     * Handles a notification from a server that is following or leading, in this round or another. An uncommitted
+     * reconfiguration in the local log does not prevent this server from joining that leader, because a leader that
+     * lacks the reconfiguration has a quorum of the preceding membership.
      */
     private void settledVote(long serverId, ElectionNotification received) {
         Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
@@ -501,8 +510,8 @@ final class Looking extends ActiveRole {
     }
 
     /**
-     * Returns whether the reported leader can be accepted. Another server is followed only if it reports LEADING
-     * itself.
+     * Returns whether the reported leader can be accepted. Another server is followed only if its own notification
+     * reports LEADING.
      */
     private boolean leads(Map<Long, ElectionNotification> votes, ElectionNotification received) {
         if (received.leader() == core.serverId()) {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a follower serve observers ({@code observerMasterPort}), so that the leader needs to send each transaction only
- * to the voters. It synchronizes an observer from the follower's history, passes on every commit, and relays the
- * observer's requests and the leader's responses. An observer that connects early waits until the follower has
+ * to the voters. This class synchronizes an observer from the follower's history, passes on every commit, and relays
+ * the observer's requests and the leader's responses. An observer that connects early waits until the follower has
  * synchronized with the leader.
  */
 final class ObserverMaster implements BroadcastState {
@@ -63,7 +63,8 @@ final class ObserverMaster implements BroadcastState {
      * Starts serving.
      *
      * @param fencing the leader's announcement of session fencing, to forward to the observers; {@code null} unless the
-     *     leader supports relay channels, which identify the observers behind a follower
+     *     leader supports {@link QuorumMessage.RelayChannel}, which identifies the observer whose requests a follower
+     *     relays
      */
     void begin(long epoch, long committedZxid, QuorumMessage.@Nullable SessionFencing fencing) {
         this.serving = true;
@@ -173,8 +174,9 @@ final class ObserverMaster implements BroadcastState {
     }
 
     /**
-     * Sends the observers the transactions that the leader has committed. It does not wait until they are durable on
-     * this server, which ensures that an observer receives them before any response that depends on them.
+     * Sends the observers the transactions that the leader has committed. The transactions are sent without waiting
+     * until they are durable on this server, so that an observer receives each transaction ahead of any response that
+     * depends on it.
      *
      * @param designatedLeader the next leader if the last transaction is a reconfiguration, otherwise
      *     {@link Membership#NO_SERVER}

@@ -42,7 +42,8 @@ final class PendingMembership {
 
     /**
      * Marks the received memberships up to a zxid as committed. A leader may send a membership that is still
-     * uncommitted. A version with counter 0 comes from a configuration file and needs no commit.
+     * uncommitted. A membership whose version (a zxid) has counter 0 comes from a configuration file and needs no
+     * commit.
      */
     private void settle(long committedZxid) {
         settle(core.proposedMembership(), committedZxid);
@@ -68,9 +69,10 @@ final class PendingMembership {
     }
 
     /**
-     * Returns a membership to activate although the leader is lost, or {@code null}. A second reconfiguration in the
-     * log proves that the first is committed, because none is proposed before its predecessor is committed. Without
-     * this rule the server would require a quorum of the membership that preceded both.
+     * Returns the membership to activate if the connection to the leader is lost during synchronization, or
+     * {@code null} if there is none. A second reconfiguration in the log proves that the first is committed, because
+     * none is proposed before its predecessor is committed. Without this rule the server would require a quorum of the
+     * membership that preceded both reconfigurations.
      */
     @Nullable
     Membership decidedAnyway() {

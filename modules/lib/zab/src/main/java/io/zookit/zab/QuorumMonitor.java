@@ -6,21 +6,21 @@ import io.zookit.wire.QuorumMessage;
 
 /**
  * Sends a leader's heartbeats, and detects that the leader is cut off from its quorum. The leader then steps down after
- * about twice the heartbeat timeout, so that its clients reconnect to the successor before their sessions expire there.
- * {@link LeaderMonitor} performs the corresponding check on learners.
+ * about twice the heartbeat timeout, so that its clients reconnect to the successor before the successor expires their
+ * sessions. {@link LeaderMonitor} performs the corresponding check on learners.
  *
- * <p>Heartbeats are used only if every voter has enabled them, and the longest timeout of any voter applies. They are
- * also disabled while a connected observer lacks session leases (time-limited permissions to serve a session), for
- * example an Apache ZooKeeper server. Such an observer would keep responding to clients after its leader had been
- * replaced.
+ * <p>Heartbeats are used only if every voter has enabled them, and the longest timeout of any voter applies. Heartbeats
+ * are also disabled while a connected observer does not support session leases (time-limited permissions to serve a
+ * session), for example an Apache ZooKeeper server. Such an observer would keep responding to clients after its leader
+ * had been replaced.
  */
 final class QuorumMonitor {
     private final Core core;
     private final Learners learners;
 
     /**
-     * The heartbeat timer. It keeps running once it has started, because a follower may have missed the message that
-     * stops its heartbeats.
+     * The heartbeat timer. Once started, the timer keeps running even if heartbeats are disabled, because a follower
+     * may have missed the message that disables them.
      */
     private final HeartbeatTimer timer = new HeartbeatTimer();
 

@@ -4,16 +4,16 @@ package io.zookit.zab;
  * The persistent state that a server loads at startup.
  *
  * @param acceptedEpoch the latest epoch that the server has accepted from a leader, or 0
- * @param currentEpoch the latest epoch in which the server has synchronized with a leader, or 0. It may lag behind the
- *     log after a crash, or be unwritten before the first start in an ensemble. The server then raises it to the epoch
- *     of the last logged transaction. That is safe, because a log with a transaction of an epoch also has that epoch's
- *     whole initial history
+ * @param currentEpoch the latest epoch in which the server has synchronized with a leader, or 0. The stored value may
+ *     lag behind the log after a crash, or be missing if the server has never run in an ensemble. The server then
+ *     raises the value to the epoch of the last logged transaction. That is safe, because a log with a transaction of
+ *     an epoch also has that epoch's whole initial history
  * @param history the range of zxids in the log
  * @param emptyVote whether the server votes if it has no data
  * @param unsynced whether synchronization was incomplete, as last saved by {@link ZabEffects#saveUnsynced}
  * @param committedZxid the zxid up to which the history is known to be committed: the value last saved by
  *     {@link ZabEffects#saveCommitted}, or the zxid of the newest snapshot if that is higher; {@link #UNMARKED} if
- *     neither was ever saved
+ *     neither exists
  * @param origin the origin of the history, or {@link HistoryOrigin#UNKNOWN}
  * @param firstWriteZxid an upper bound for the zxid of the first client write; see {@link FirstWrite}
  */
@@ -76,10 +76,10 @@ public record StoredState(
     }
 
     /**
-     * Returns the highest zxid known to be committed. All epochs in the log except the newest are committed, because an
-     * epoch has a transaction only if a quorum had everything before it. {@link #UNMARKED} data comes from a server
-     * that may have received commits; its first transaction is treated as committed, so that the data is never mistaken
-     * for an empty history.
+     * Returns the highest zxid known to be committed. The transactions of all epochs in the log except the newest are
+     * committed, because a leader proposes a transaction only after a quorum has the history of all earlier epochs.
+     * {@link #UNMARKED} data comes from a server that may have received commits; the first transaction of such data is
+     * treated as committed, so that the data is never mistaken for an empty history.
      */
     long floor() {
         long decided = history.decidedZxid();

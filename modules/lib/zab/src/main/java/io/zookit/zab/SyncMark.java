@@ -15,11 +15,12 @@ import io.zookit.model.Check;
  * </ul>
  *
  * <p><b>Safety.</b> Suppose that most voters lose their data and restart while the one server with data is unreachable.
- * Without the marker, they could elect a leader that has only a partial copy of the data, and the rest would be lost.
+ * Without the marker, they could elect a leader that has only a partial copy of the data, and the rest of the data
+ * would be lost.
  *
  * <p><b>Liveness.</b> The marker prevents an election only if a majority has lost data. Otherwise every quorum contains
- * a server that acknowledged the last committed transaction, and the marked servers can vote for it. That server is not
- * marked, because a server removes its marker before it acknowledges anything.
+ * a server that acknowledged the last committed transaction, and the marked servers can vote for that server. That
+ * server is not marked, because a server removes its marker before it acknowledges anything.
  *
  * <p>In the discovery phase, a marked server counts toward the quorum but reports current epoch 0. The leader therefore
  * never steps down because a partial history appears newer than its own.
@@ -40,7 +41,7 @@ final class SyncMark {
         this.overruled = stored.emptyVote() == EmptyVote.ALWAYS && made != Unsynced.NO;
     }
 
-    /** Saves a marker if it is more severe than the current one. */
+    /** Saves a marker if it is more restrictive than the current one. */
     void make(Unsynced unsynced) {
         if (unsynced.compareTo(made) > 0) {
             save(unsynced);

@@ -30,10 +30,10 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
     /**
      * Computes the plan. This is a pure function.
      *
-     * <p>A snapshot is never older than the last transaction that the learner shares with the leader. It replaces the
-     * learner's log, so with an older one the learner would temporarily lack transactions that it has acknowledged. Nor
-     * is it so old that more transactions follow it than may be sent from the log, because a learner buffers in memory
-     * what it does not yet know to be committed.
+     * <p>A snapshot is never older than the last transaction that the learner shares with the leader. The snapshot
+     * replaces the learner's log, so with an older snapshot the learner would temporarily lack transactions that it has
+     * acknowledged. The number of transactions after the snapshot must also stay within the limit for sending from the
+     * log, because a learner buffers in memory the transactions that it does not yet know to be committed.
      *
      * <p>Truncating to the last common zxid is correct because every server that has a transaction of an epoch also has
      * that epoch's whole initial history.
@@ -58,8 +58,8 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
         }
         if (peerLastZxid <= 0) {
             // The learner requests all data. If it reports no epoch, it may still have acknowledged transactions, and
-            // the snapshot must include them. For a learner that is really empty, any snapshot and the transactions
-            // after it are sufficient.
+            // the snapshot must include those transactions. For a learner that is really empty, any snapshot and the
+            // transactions after it are sufficient.
             return snapshot(peerCurrentEpoch == -1 ? last : 0, history, logTransactionsMax);
         }
         boolean epochStart = Zxid.counter(peerLastZxid) == 0;

@@ -5,10 +5,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Prevents a replaced leader from completing sync requests and session lease renewals. Both are delayed until a quorum
- * has confirmed that this server is still the leader. A follower confirms this by responding to a ping that was sent
- * after the request arrived. Responses from a quorum prove that no later epoch had started at that time. One round of
- * pings covers all requests that arrived before the round began.
+ * Prevents a replaced leader from completing sync requests and session lease renewals. Both kinds of request are
+ * delayed until a quorum has confirmed that this server is still the leader. A follower confirms this by responding to
+ * a ping that was sent after the request arrived. Responses from a quorum prove that no later epoch had started at that
+ * time. One round of pings covers all requests that arrived before the round began.
  *
  * <p>A sync also waits until everything proposed before it is committed. A lease renewal, which extends a server's
  * permission to serve its sessions, does not wait for commits, so a slow disk cannot cause leases to expire.
@@ -47,7 +47,7 @@ final class SyncRounds {
         requestRound();
     }
 
-    /** Adds a lease renewal of a learner's link or of {@link #LOCAL}. */
+    /** Adds a lease renewal from a learner's link or from {@link #LOCAL}. */
     void addRenewal(long link, List<Long> refused) {
         renewals.add(new Renewal(link, refused, begun + 1));
         requestRound();

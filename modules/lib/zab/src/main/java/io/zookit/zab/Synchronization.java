@@ -19,13 +19,13 @@ final class Synchronization {
     private final BroadcastState broadcast;
 
     /**
-     * The lowest acceptable snapshot zxid, by server id. It is kept across reconnects, because taking a large snapshot
-     * can outlast the learner's timeout. When the learner reconnects, that snapshot is still recent enough, since the
-     * learner has acknowledged nothing in between.
+     * The lowest acceptable snapshot zxid, by server id. The value is kept across reconnects, because taking a large
+     * snapshot can outlast the learner's timeout. When the learner reconnects, that snapshot is still recent enough,
+     * since the learner has acknowledged nothing in between.
      */
     private final Map<Long, Long> wanted = new HashMap<>();
 
-    /** The ids of the servers that need a snapshot because the missing part of the log was too large. */
+    /** The ids of the servers that need a snapshot because the part of the log that they lack was too large to send. */
     private final Set<Long> withoutLog = new HashSet<>();
 
     Synchronization(Core core, Learners learners, BroadcastState broadcast) {
@@ -114,16 +114,16 @@ final class Synchronization {
     }
 
     /**
-     * Sends the transactions after a zxid and then NEWLEADER. If they are no longer all in memory, it first streams the
-     * on-disk log.
+     * Sends the transactions after a zxid and then NEWLEADER. If some of the transactions are no longer in memory,
+     * first streams the on-disk log.
      */
     private void continueAfter(Learner learner, long zxid) {
         RecentLog recent = core.log.recent();
         if (zxid >= recent.afterZxid()) {
             sendFromMemory(learner, recent, zxid);
         } else if (zxid >= core.log.history().afterZxid()) {
-            // Stream only the locally durable part of the log. Other servers may have formed a quorum for later
-            // transactions before those became durable here; they are sent from memory afterwards.
+            // Stream only the locally durable part of the log. Later transactions may already be committed by a quorum
+            // of other servers without being durable here. Those transactions are sent from memory afterwards.
             long through = Math.min(broadcast.committedZxid(), core.log.durableZxid());
             learner.stream(through);
             core.effects.sendLog(learner.link(), zxid, through);

@@ -42,7 +42,10 @@ public interface ZabEffects {
      */
     void connectLeader(long link, long serverId);
 
-    /** Like {@link #connectLeader}, for the port on which a follower serves observers. Incoming links on it are reported like those of learners. */
+    /**
+     * Like {@link #connectLeader}, for the port on which a follower serves observers. On the follower, incoming links
+     * on that port are reported like a leader's learner links.
+     */
     default void connectObserverMaster(long link, long serverId) {
         connectLeader(link, serverId);
     }
@@ -77,8 +80,8 @@ public interface ZabEffects {
     // ---- storage
 
     /**
-     * Appends a transaction to the log. {@link ZabNode#appended} follows once it or a later one is durable. The replica
-     * applies it when {@link #commit} reaches its zxid.
+     * Appends a transaction to the log. {@link ZabNode#appended} follows once this transaction or a later one is
+     * durable. The replica (the local server) applies the transaction when {@link #commit} reaches its zxid.
      */
     void append(long zxid, byte[] record);
 
@@ -86,14 +89,15 @@ public interface ZabEffects {
     void saveEpochs(long acceptedEpoch, long currentEpoch);
 
     /**
-     * Durably saves the sync mark, which becomes {@link StoredState#unsynced} at the next startup.
-     * {@link ZabNode#unsyncedSaved} follows.
+     * Durably saves the sync mark, which records an incomplete synchronization with a leader. The mark becomes
+     * {@link StoredState#unsynced} at the next startup. {@link ZabNode#unsyncedSaved} follows.
      */
     void saveUnsynced(Unsynced unsynced);
 
     /**
-     * Durably saves the commit floor and the origin of the history, which become {@link StoredState#committedZxid} and
-     * {@link StoredState#origin} at the next startup. There is no completion event.
+     * Durably saves the commit floor (the highest zxid known to be committed) and the {@link HistoryOrigin}, which
+     * become {@link StoredState#committedZxid} and {@link StoredState#origin} at the next startup. There is no
+     * completion event.
      */
     default void saveCommitted(long zxid, long origin) {}
 
@@ -105,8 +109,8 @@ public interface ZabEffects {
     void truncate(long zxid);
 
     /**
-     * Durably removes the log and all snapshots; they hold no client write. {@link ZabNode#truncated} follows with 0. The default suits a driver
-     * without snapshots.
+     * Durably removes the log and all snapshots. Requested only if they contain no client write.
+     * {@link ZabNode#truncated} follows with 0. The default suits a driver without snapshots.
      */
     default void discardHistory() {
         truncate(0);
@@ -123,9 +127,9 @@ public interface ZabEffects {
      * snapshots, the log and the state with it. After a crash, either all old data or all new data must be present. No
      * further message is read from the link during the installation.
      *
-     * <p>If the snapshot contains a membership, {@link ZabNode#snapshotMembers} follows, and its effects are carried
-     * out first. Then {@link ZabNode#snapshotInstalled} follows, or {@link ZabNode#snapshotAbandoned} if the stream or
-     * the link failed.
+     * <p>If the snapshot contains a membership, {@link ZabNode#snapshotMembers} follows, and the effects of that call
+     * are carried out before the snapshot is made durable. Then {@link ZabNode#snapshotInstalled} follows, or
+     * {@link ZabNode#snapshotAbandoned} if the stream or the link failed.
      */
     void installSnapshot(long link, long zxid);
 
@@ -154,7 +158,10 @@ public interface ZabEffects {
      */
     void request(long link, QuorumMessage.Request request);
 
-    /** Completes the oldest pending {@link ZabNode#sync}. Everything before it has been passed to {@link #commit}. */
+    /**
+     * Completes the oldest pending {@link ZabNode#sync}. All transactions that precede the sync have been passed to
+     * {@link #commit}.
+     */
     void synced();
 
     /** Reports to the leader the sessions that were active on a learner. */
@@ -167,7 +174,9 @@ public interface ZabEffects {
     void revalidated(long sessionId, boolean valid);
 
     /**
-     * Reports that the leader supports session fencing. Applies to the role that {@link #roleChanged} reports next.
+     * Reports that the leader supports session fencing: session moves are logged as transactions, and a server responds
+     * to a session only while the session holds a time-limited lease. Applies to the role that {@link #roleChanged}
+     * reports next.
      *
      * @param previousEpoch an earlier epoch; no transaction was committed in any epoch between it and the new epoch
      */
@@ -188,8 +197,8 @@ public interface ZabEffects {
     void stopped(String reason);
 
     /**
-     * Informs the operator that this server lacks all or part of the data and has found a server that has it. This
-     * server does not vote until a leader has synchronized it.
+     * Informs the operator that this server lacks all or part of the data and has found a server that has the data.
+     * This server does not vote until it has synchronized with a leader.
      *
      * @param serverId the server that has data
      */

@@ -40,8 +40,8 @@ public final class ZabNode {
 
     /**
      * Reports a logged reconfiguration that is not known to be committed: the newest one whose zxid is above the
-     * version of the active membership. Until it is decided, quorums of both memberships are required. Call before
-     * {@link #start}.
+     * version of the active membership. Until it is committed or discarded, quorums of both memberships are required.
+     * Call before {@link #start}.
      */
     public void recoveredMembership(Membership proposed) {
         Check.state(!started, "a recovered membership must be set before the start");
@@ -142,7 +142,10 @@ public final class ZabNode {
         }
     }
 
-    /** Handles a vote whose sender or candidate has a history with a different origin. The vote is not counted. */
+    /**
+     * Handles a vote whose sender or candidate has data from a different ensemble (see {@link HistoryOrigin}). The vote
+     * is not counted.
+     */
     private void foreignHistoryVoted(long serverId, ElectionNotification vote, boolean looking) {
         if (looking) {
             core.floor.meetsForeignHistory(core.election.hasForeignHistory(serverId) ? serverId : vote.leader());
@@ -153,7 +156,7 @@ public final class ZabNode {
 
     /**
      * Returns whether this non-voter must respond to a voter with an outdated membership. This server may be the only
-     * former member that the voter can reach, and then no other server would send it the new membership.
+     * former member that the voter can reach, and then no other server would send the new membership to that voter.
      */
     private boolean isLeftBehind(long serverId, ElectionNotification vote) {
         if (core.isVoter(core.serverId()) || !core.settings.reconfigEnabled()) {
@@ -168,8 +171,8 @@ public final class ZabNode {
     /** Adopts a newer membership from a vote, since a reconfiguration may have been missed. Ignores malformed text. */
     private void adoptNewerMembership(byte @Nullable [] config) {
         Membership theirs = core.settings.reconfigEnabled() ? membershipIn(config) : null;
-        // Votes carry only committed memberships, so adopt the sender's membership even if this server still records it
-        // as undecided.
+        // Votes carry only committed memberships, so adopt the sender's membership even if this server still records
+        // that membership as uncommitted.
         if (theirs != null && theirs.version() > core.membership().version()) {
             core.adopt(theirs);
             core.become(new Looking(core));
@@ -249,7 +252,7 @@ public final class ZabNode {
         }
     }
 
-    /** Reports that the sync mark is durable. */
+    /** Reports that the sync mark, which records an incomplete synchronization with a leader, is durable. */
     public void unsyncedSaved(Unsynced unsynced) {
         if (isRunning()) {
             core.syncMark.saved(unsynced);
@@ -295,7 +298,7 @@ public final class ZabNode {
     /**
      * Like {@link #snapshotInstalled(long)}, for a driver that has inspected the snapshot.
      *
-     * @param hasWrites whether a client has changed any of its znodes
+     * @param hasWrites whether a client has changed any of the snapshot's znodes
      */
     public void snapshotInstalled(long zxid, boolean hasWrites) {
         if (isRunning()) {
@@ -372,14 +375,15 @@ public final class ZabNode {
 
     /**
      * Proposes a transaction. The append and send effects are issued before this method returns. A reconfig transaction
-     * changes the membership: it requires quorums of both the old and the new membership, as does everything else until
-     * it is committed.
+     * changes the membership: it requires quorums of both the old and the new membership, and so does every later
+     * transaction until the reconfig is committed.
      *
-     * @param zxid the successor of the last proposed zxid, in the epoch reported with the role. A zxid of a later epoch
-     *     is not proposed: it ends this role, and the ensemble continues above that epoch
+     * @param zxid the successor of the last proposed zxid, in the epoch reported with the role. If the zxid belongs to
+     *     a later epoch, nothing is proposed: this leader steps down, and the next epoch is higher than the epoch of
+     *     that zxid
      * @param record the serialized transaction; must not be modified afterwards
-     * @return whether it was proposed; false if this server no longer leads that epoch or is about to end it, which is
-     *     reported by {@link ZabEffects#roleChanged} before or after this call
+     * @return whether the transaction was proposed; false if this server no longer leads that epoch or is about to step
+     *     down, which is reported by {@link ZabEffects#roleChanged} before or after this call
      * @throws IllegalStateException if the zxid is out of sequence, or a reconfiguration is proposed while another is
      *     pending; both are bugs in the caller
      */
@@ -388,7 +392,8 @@ public final class ZabNode {
     }
 
     /**
-     * Reports that the state contains everything up to {@code zxid}. Only asserts that this zxid is locally durable.
+     * Reports that the replica has applied all transactions up to {@code zxid}. The node only asserts that this zxid is
+     * locally durable, and takes no other action.
      */
     public void applied(long zxid) {
         if (isRunning()) {
@@ -446,8 +451,8 @@ public final class ZabNode {
     }
 
     /**
-     * Requests session leases from the leader. Call only on a learner. {@link ZabEffects#leasesRenewed} follows unless
-     * the role changes.
+     * Requests session leases (time-limited permissions to serve a session) from the leader. Call only on a learner.
+     * {@link ZabEffects#leasesRenewed} follows unless the role changes.
      */
     public void renewLeases(List<QuorumMessage.TouchedSession> sessions) {
         if (isRunning()) {
@@ -532,7 +537,7 @@ public final class ZabNode {
         return core.role().upstream();
     }
 
-    /** Returns the numbers of this server's learners. */
+    /** Returns the counts of the followers and observers that are connected to this server. */
     public LearnerCounts learnerCounts() {
         return core.role().learnerCounts();
     }

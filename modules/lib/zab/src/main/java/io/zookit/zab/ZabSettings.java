@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * @param initLimitTicks the time limit for each of these steps: a quorum connects, accepts the epoch, and synchronizes
  *     ({@code initLimit})
  * @param syncLimitTicks how long a peer may be silent ({@code syncLimit})
- * @param reconfigEnabled whether memberships from peers and client requests are adopted ({@code reconfigEnabled})
+ * @param reconfigEnabled whether this server adopts memberships from peers and accepts reconfig requests from clients
+ *     ({@code reconfigEnabled})
  * @param electionSilenceMillis how long to wait for a better vote after a quorum agrees; skipped if all connected
  *     voters agree
  * @param notificationMillisMin the initial interval for resending votes; it doubles up to {@code notificationMillisMax}
@@ -22,10 +23,12 @@ import java.util.function.Consumer;
  * @param historyBytesMax the maximum total size of those transactions
  * @param logSyncTransactionsMax the maximum number of transactions sent to a learner from the on-disk log, above which
  *     a snapshot is sent instead; 0 always selects the snapshot
- * @param linkBytesMax the maximum number of unconfirmed bytes sent to a learner before it is disconnected
+ * @param linkBytesMax the maximum number of bytes that a learner has been sent but has not confirmed receiving; a
+ *     learner that exceeds it is disconnected
  * @param counterMax the counter of the last zxid of an epoch; a leader that reaches it steps down
- * @param heartbeatTimeoutMillis how long the leader may be silent before its followers replace it; 0 disables heartbeats, and
- *     {@link #NO_SUPERVISION} disables the whole protocol extension
+ * @param heartbeatTimeoutMillis how long the leader may be silent before its followers replace it; 0 disables
+ *     heartbeats, and {@link #NO_SUPERVISION} disables the whole protocol extension for heartbeats, member reports and
+ *     leader transfer
  * @param observerMasters whether observers connect to followers instead of the leader
  * @param observerLimits the limits on the load that observers cause when they connect
  */

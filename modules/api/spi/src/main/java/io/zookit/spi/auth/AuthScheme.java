@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>{@link #begin} and the exchange run on threads dedicated to this scheme, and may block. After a few seconds the
  * server denies the client and interrupts the thread. If a scheme ignores the interrupt, that thread is unavailable for
- * its other clients.
+ * the scheme's other clients.
  *
  * <p>All other methods run for every request. They must be fast, thread-safe and free of side effects.
  *

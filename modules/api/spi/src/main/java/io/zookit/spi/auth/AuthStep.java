@@ -11,7 +11,7 @@ public sealed interface AuthStep {
      *
      * <p>ZooKeeper's client libraries pass challenges only to their SASL code. Multi-step exchanges are therefore
      * useful only for the {@code sasl} scheme, which receives the payload of SASL requests. In the response to an auth
-     * packet the token follows the header, where these libraries ignore it.
+     * packet the token follows the header, and these libraries ignore the token there.
      *
      * @param token the challenge to send to the client
      */

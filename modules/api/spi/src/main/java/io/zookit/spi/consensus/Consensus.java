@@ -54,8 +54,9 @@ public interface Consensus extends AutoCloseable {
     String mode();
 
     /**
-     * Returns the reasons, visible in this server's configuration, why other members will probably reject it. Each is one line that
-     * names the fix. They do not stop startup; {@code check-config} reports them. Called before {@link #start}.
+     * Returns the reasons, visible in this server's configuration, why other members will probably reject it. Each
+     * reason is one line that includes the fix. These problems do not stop startup; {@code check-config} reports them.
+     * Called before {@link #start}.
      */
     default List<String> joinProblems() {
         return List.of();

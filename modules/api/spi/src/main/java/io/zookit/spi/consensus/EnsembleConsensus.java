@@ -9,7 +9,8 @@ import java.util.function.Consumer;
  *
  * <p>On every server, a transaction passes through {@link Replica#log}, {@link #logged} and {@link Replica#committed},
  * in that order. On the leader, {@link #propose} comes first. A learner (a follower or an observer) sends a client's
- * write to the leader with {@link #forward} and receives it back as a transaction with the same session id and cxid.
+ * write to the leader with {@link #forward} and receives the write back as a transaction with the same session id and
+ * cxid.
  *
  * <p>The methods neither block nor fail. If the server's role has changed so that a call no longer applies, the call is
  * ignored. The caller is notified of the change through {@link Replica#roleChanged}. The methods are thread-safe unless
@@ -50,9 +51,9 @@ public interface EnsembleConsensus extends Consensus {
     void touched(long sessionId, int timeoutMillis);
 
     /**
-     * Requests that the leader restart the timeout of these sessions. The leader's replica receives
-     * {@link EnsembleReplica#leasesRequested}, and {@link EnsembleReplica#leasesRenewed} delivers the result here. Call
-     * only on a learner.
+     * Requests that the leader renew the leases (time-limited permissions to serve a session) of these sessions and
+     * restart their timeouts. The leader's replica receives {@link EnsembleReplica#leasesRequested}, and
+     * {@link EnsembleReplica#leasesRenewed} delivers the result here. Call only on a learner.
      *
      * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
      */
@@ -62,8 +63,8 @@ public interface EnsembleConsensus extends Consensus {
 
     /**
      * Responds to {@link EnsembleReplica#leasesRequested}. The consensus delivers the response to the learner once a
-     * quorum has confirmed, after this call, that this server still leads. It does not wait for the log. Call only on
-     * the leader.
+     * quorum has confirmed, after this call, that this server still leads. The response does not wait for log writes.
+     * Call only on the leader.
      *
      * @param refused the ids of the sessions that were not renewed
      * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
@@ -86,9 +87,10 @@ public interface EnsembleConsensus extends Consensus {
      * Validates a reconfiguration request and computes the new membership. Call only on the leader.
      *
      * <p>The caller encodes an accepted request as a reconfig transaction that sets the data of
-     * {@code /zookeeper/config} to the returned text and its version to -1. It must pass the transaction to
-     * {@link #propose} before calling this method again; the consensus recognizes the transaction by its type. The
-     * change takes effect on commit, and every server then receives {@link EnsembleReplica#membershipChanged}.
+     * {@code /zookeeper/config} to the returned text and the znode's data version to -1. The caller must pass the
+     * transaction to {@link #propose} before calling this method again; the consensus recognizes the transaction by its
+     * type. The change takes effect on commit, and every server then receives
+     * {@link EnsembleReplica#membershipChanged}.
      *
      * <p>This method checks everything except the client's permissions, which the caller checks afterwards.
      *
@@ -141,10 +143,11 @@ public interface EnsembleConsensus extends Consensus {
     void snapshotTaken();
 
     /**
-     * Reports the end of a replica cycle, in which the replica may have called {@link #propose}, {@link #forward},
-     * {@link #sync}, {@link #syncFor}, {@link #revalidate}, {@link #revalidated}, {@link #touched} or a lease method.
-     * The consensus may do the resulting work on the calling thread, which avoids waking another thread. It may call
-     * the replica during this method, including {@link Replica#roleChanged}.
+     * Reports the end of a replica cycle (one batch of the replica's work), in which the replica may have called
+     * {@link #propose}, {@link #forward}, {@link #sync}, {@link #syncFor}, {@link #revalidate}, {@link #revalidated},
+     * {@link #touched} or a lease method. The consensus may do the resulting work on the calling thread, which avoids
+     * waking another thread. The consensus may call the replica during this method, including
+     * {@link Replica#roleChanged}.
      *
      * <p>A replica that uses this method must call it after every cycle, and must call the methods above only within a
      * cycle. If the replica never calls it, the consensus wakes one of its own threads.

@@ -10,8 +10,8 @@ import java.util.List;
  * {@link #roleChanged} until the previous role has ended locally and no snapshot is being written.
  *
  * <p>In every role the consensus calls {@link #log} itself, rather than from within {@link Consensus#propose}. For a
- * transaction from another server, that call is how the replica first receives it. The replica keeps the transaction
- * until it is committed.
+ * transaction from another server, that call is how the replica first receives the transaction. The replica keeps the
+ * transaction until it is committed.
  *
  * <p>After {@link #roleChanged} with LOOKING, the replica proposes and requests nothing. When the method returns, no
  * snapshot is being written, and none is started before the next role, so the consensus may replace the stored
@@ -70,7 +70,7 @@ public interface EnsembleReplica extends Replica {
 
     /**
      * Completes the oldest pending sync, whether it was forwarded or started by {@link EnsembleConsensus#sync}. Every
-     * transaction that preceded it is committed on this server.
+     * transaction that preceded the sync is committed on this server.
      */
     void synced();
 
@@ -88,11 +88,11 @@ public interface EnsembleReplica extends Replica {
 
     /**
      * Enables session fencing for the next role; called directly before {@link #roleChanged}. The consensus guarantees
-     * that the leader's replica receives this call too, and that it implements {@link EnsembleConsensus#renewLeases}
-     * and the two methods that confirm leases.
+     * that the leader's replica receives this call too, and it must implement {@link EnsembleConsensus#renewLeases},
+     * {@link EnsembleConsensus#confirmLeases} and {@link EnsembleConsensus#confirmLeasesFor}.
      *
      * <p>With fencing, the replicas log every session move as a transaction and respond to a client only while its
-     * session holds a lease. Without it, they use {@link EnsembleConsensus#revalidate} and
+     * session holds a time-limited lease. Without fencing, the replicas use {@link EnsembleConsensus#revalidate} and
      * {@link EnsembleConsensus#touched}, and close client connections at every election.
      *
      * @param previousEpoch an earlier epoch; no transaction was committed in any epoch between it and the new epoch
@@ -126,8 +126,9 @@ public interface EnsembleReplica extends Replica {
     void membershipChanged(String text);
 
     /**
-     * Delivers one report for each member of the ensemble, including this server, ordered by server id. Called before every role other than
-     * LOOKING, and whenever a report changes. If the leader does not distribute reports, only this server has attributes.
+     * Delivers one report for each member of the ensemble, including this server, ordered by server id. Called before
+     * every role other than LOOKING, and whenever a report changes. If the leader does not distribute reports, only
+     * this server's report contains attributes.
      */
     default void membersReported(List<MemberReport> members) {}
 
@@ -155,9 +156,9 @@ public interface EnsembleReplica extends Replica {
     default void measured(String metric, String key, long value) {}
 
     /**
-     * Reports the end of a consensus cycle. The calling thread has sent all pending messages and holds nothing that
-     * other threads wait for. The replica may do the work resulting from the preceding calls on this thread, which
-     * avoids waking another thread.
+     * Reports the end of a consensus cycle, that is, of one batch of events that the consensus has processed. The
+     * calling thread has sent all pending messages and holds nothing that other threads wait for. The replica may do
+     * the work resulting from the preceding calls on this thread, which avoids waking another thread.
      *
      * <p>A consensus that uses this method must call it after every cycle. If the consensus never calls it, the replica
      * wakes one of its own threads.

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public interface WatchedServer {
     /**
-     * Returns the current metrics in a stable order: first those that ZooKeeper also has, under its names, then
+     * Returns the current metrics in a stable order: first those that ZooKeeper also has, under ZooKeeper's names, then
      * Zookit's own. The list is empty while the server recovers its stored data.
      *
      * @throws ServerBusyException if the server does not respond in time

@@ -44,8 +44,9 @@ public interface ProtocolExtension {
 
     /**
      * Returns whether a connection that has received one of the announcements uses the extended form of multiRead. That
-     * form also accepts exists, getChildren2 and the reads of extensions. Its operations can set watches. The result of
-     * a failed operation keeps the operation's type, has the error code in its header, and has no body.
+     * form also accepts exists, getChildren2 and the reads of extensions. The operations in an extended multiRead can
+     * set watches. The result of a failed operation keeps the operation's type, has the error code in its header, and
+     * has no body.
      */
     default boolean extendsMultiRead() {
         return false;

@@ -35,8 +35,8 @@ public interface SessionExpiry {
 
     /**
      * Returns the earliest time at which {@link #expired} could report a session, or {@link Long#MAX_VALUE} if no
-     * session is tracked. The server calls {@code expired} at that time. Afterwards, the result must be later than the
-     * {@code nowMillis} of that call, so a session that did not expire needs a new deadline.
+     * session is tracked. The server calls {@code expired} at that time. After that call, this method must return a
+     * time later than the call's {@code nowMillis}, so a session that did not expire needs a new deadline.
      */
     long nextDeadlineMillis();
 

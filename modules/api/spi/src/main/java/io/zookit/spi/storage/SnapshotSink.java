@@ -31,9 +31,10 @@ public interface SnapshotSink {
     void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat);
 
     /**
-     * Marks the snapshot as fuzzy: another server implementation may have modified the state while writing it, so it
-     * does not correspond to a single zxid. Replaying the log from the snapshot's zxid up to the given zxid makes the
-     * state consistent. Called before {@link #end}. Snapshots that Zookit takes are never fuzzy.
+     * Marks the snapshot as fuzzy: another server implementation may have modified the state while writing the
+     * snapshot, so the snapshot does not correspond to a single zxid. Replaying the log from the snapshot's zxid up to
+     * the given zxid makes the state consistent. Called before {@link #end}. Snapshots that Zookit takes are never
+     * fuzzy.
      *
      * @param zxid the newest transaction whose effects the snapshot may partly contain
      */

@@ -44,8 +44,8 @@ public interface SnapshotStore {
      * Deletes old snapshots. Deletes nothing if there are fewer than {@code count} valid ones.
      *
      * @param count the number of newest snapshots to keep, at least 1; only snapshots verified as valid are counted
-     * @return the zxid of the oldest remaining valid snapshot, or 0 if there is none; the log before it is needed only
-     *     if all remaining snapshots become corrupt
+     * @return the zxid of the oldest remaining valid snapshot, or 0 if there is none; the log that precedes that
+     *     snapshot is needed only if all remaining snapshots become corrupt
      */
     long retain(int count);
 

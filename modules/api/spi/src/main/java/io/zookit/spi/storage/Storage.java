@@ -69,8 +69,8 @@ public interface Storage extends AutoCloseable {
 
     /**
      * Signals that the server is about to shut down. Writes continue until {@link #close}, but the storage should do
-     * any slow disk work now. An ensemble member closes its storage while the others elect a new leader, and they may
-     * share the same disk.
+     * any slow disk work now. An ensemble member closes its storage while the others elect a new leader, and those
+     * members may share its disk.
      */
     default void closesSoon() {}
 

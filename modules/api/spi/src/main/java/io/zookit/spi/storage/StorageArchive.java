@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Read-only access to the snapshots and log files of a storage, for history queries. It takes no lock and changes no file, so a
- * server in this or another process may append, truncate and purge at the same time. Thread-safe. The caller's context class loader is
- * left unchanged.
+ * Read-only access to the snapshots and log files of a storage, for history queries. The archive takes no lock and
+ * changes no file, so a server in this or another process may append, truncate and purge at the same time. Thread-safe.
+ * The caller's context class loader is left unchanged.
  */
 public interface StorageArchive {
     /**
@@ -17,12 +17,18 @@ public interface StorageArchive {
      */
     record Segment(long firstZxid, String fingerprint) {}
 
-    /** A cursor over the records of one segment. {@link #next} throws {@link CorruptStorageException} at a partly written record too. */
+    /**
+     * A cursor over the records of one segment. {@link #next} throws {@link CorruptStorageException} even for a record
+     * that is only partly written.
+     */
     interface SegmentReader extends LogReader {
         /** Returns the zxid of the record before this segment, or 0 if it is unknown. */
         long previousZxid();
 
-        /** Returns a position from which reading reaches the current record. Neighboring records may share a position. */
+        /**
+         * Returns a position for {@link #seek}. Reading from that position reaches the current record, possibly after
+         * some earlier records. Neighboring records may share a position.
+         */
         long position();
 
         /** Continues at a position that {@link #position} returned for a segment with the same fingerprint. */

@@ -19,12 +19,12 @@ public interface TransactionLog {
 
     /**
      * Returns the zxid of the oldest record from which the log is known to have no gaps, or 0 if the log is empty. A
-     * server uses the records from there on to synchronize other servers, and sends a snapshot to a server that lacks
-     * older ones.
+     * server uses the records from that zxid onward to synchronize other servers, and sends a snapshot to a server that
+     * needs older records.
      *
      * <p>A log has a gap if its server received a snapshot from a leader and kept its older files, or if a file was
-     * lost. The records before a gap can still be replayed onto a snapshot that they follow, and the log can be
-     * truncated there. The result may be later than the true start of the gap-free range, but never earlier.
+     * lost. The records that precede a gap can still be replayed onto an older snapshot, and the log can be truncated
+     * after any of those records. The result may be later than the true start of the gap-free range, but never earlier.
      *
      * <p>The default implementation reads the whole log and finds the gaps that are visible in the zxids.
      */
@@ -46,7 +46,7 @@ public interface TransactionLog {
      * Appends a record. It becomes durable and visible to readers after the next {@link #sync}.
      *
      * @param zxid the zxid, which must be greater than that of every earlier record, or an exception is thrown; if it
-     *     does not directly follow the last one, {@link #unbrokenFrom} reflects the gap
+     *     does not directly follow the last zxid in the log, {@link #unbrokenFrom} reflects the gap
      * @param record the serialized transaction, starting with its 32-byte header (session id, cxid, zxid, time and
      *     type); the caller never modifies it afterwards
      * @throws StorageException if the record cannot be written
@@ -55,7 +55,7 @@ public interface TransactionLog {
 
     /**
      * Like {@link #append(long, byte[])}, for a record in a range of an array. The caller may reuse the array after
-     * this method returns. A log that copies records anyway should override this method to save a copy.
+     * this method returns. A log that copies records anyway should override this method to avoid an extra copy.
      *
      * @param offset the start of the record in the array
      * @param length the length of the record in bytes

@@ -23,8 +23,8 @@ public interface Connection {
 
     /**
      * Sends bytes that will never be modified, in order with those of {@link #send}. The transport may keep the
-     * buffer's array instead of a copy, so one array can serve many connections. The pipeline tracks and limits these
-     * bytes, and the transport should not pause reading because of them.
+     * buffer's array instead of a copy, so one array can serve many connections. The server's request pipeline tracks
+     * and limits these bytes, and the transport should not pause reading because of them.
      *
      * @param bytes the bytes from position to limit; position and limit are not changed
      */
@@ -35,14 +35,14 @@ public interface Connection {
     /**
      * Returns the number of sent bytes that the operating system has not accepted yet, or 0 once the connection is
      * closed. The value grows if the client reads slowly. The transport then pauses reading from that client until most
-     * of the copied bytes have drained. The pipeline must limit what it sends during that time.
+     * of the bytes that {@link #send} copied have drained. The pipeline must limit what it sends during that time.
      */
     long pendingBytes();
 
     /**
      * Resumes reading after {@link ByteReceiver#received} has paused it. Unconsumed bytes are delivered again soon, but
-     * not within this call. The call also takes effect if it is made before {@code received} returns false, whether
-     * from within that method or from another thread.
+     * not within this call. The call also takes effect if it is made while the {@code received} call that will return
+     * false is still running, whether from within that method or from another thread.
      */
     void resumeReading();
 

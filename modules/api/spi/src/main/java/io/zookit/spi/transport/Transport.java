@@ -24,8 +24,8 @@ public interface Transport extends Executor, AutoCloseable {
     InetSocketAddress start(InetSocketAddress address, int backlog, ConnectionHandler handler);
 
     /**
-     * Prepares for {@link #startSecure} by loading the keys and anything else that TLS needs. This lets a server with
-     * invalid keys fail before the slow parts of startup.
+     * Prepares for {@link #startSecure} by loading the private keys, the certificates and anything else that TLS needs.
+     * This lets a server with invalid key material fail before the slow parts of startup.
      *
      * @throws io.zookit.spi.SettingException if the transport's TLS settings are invalid
      * @throws TransportException if the transport does not support TLS, which is the default
