@@ -182,7 +182,10 @@ final class AdminPages {
                 .orElse(asked);
     }
 
-    /** Returns the fields of a JSON response, followed by the command name and the error that end every response. */
+    /**
+     * Returns the fields of a JSON response, followed by the {@code command} and {@code error} fields with which every
+     * response ends.
+     */
     static Map<String, @Nullable Object> fields(
             String name, Map<String, ? extends @Nullable Object> facts, @Nullable String error) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(facts);

@@ -65,8 +65,8 @@ final class CrossSiteGuard {
     }
 
     /**
-     * Returns whether a request may change state. It may if it comes from a non-browser client, if the user typed the
-     * URL, or if the user followed a link on a page that this port serves.
+     * Returns whether a request may change state. That is allowed if the request comes from a non-browser client, if
+     * the user typed the URL, or if the user followed a link on a page that this port serves.
      */
     boolean mayChangeState(HttpRequest request) {
         Optional<String> site = request.header("sec-fetch-site");

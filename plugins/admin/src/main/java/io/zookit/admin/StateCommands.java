@@ -84,7 +84,7 @@ final class StateCommands {
         this.behindProxy = behindProxy;
     }
 
-    /** Returns the commands, for the command list. */
+    /** Returns the three commands, for the admin server's command list. */
     static List<Command> names() {
         return List.of(RESTORE, SHED, SNAPSHOT);
     }

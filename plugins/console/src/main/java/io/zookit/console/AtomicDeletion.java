@@ -14,8 +14,8 @@ final class AtomicDeletion {
 
     /**
      * Tries to delete a subtree. Returns false, with nothing deleted, if the server does not announce the operation,
-     * the subtree exceeds a limit, or an ACL denies the operation. Separate deletes may then still succeed, since they
-     * need fewer permissions.
+     * the subtree exceeds a limit, or an ACL denies the operation. Deleting the znodes one by one may then still
+     * succeed, since that needs fewer permissions.
      *
      * @param version the expected data version of the subtree's root
      * @param znodesMax the maximum number of znodes to delete, including the subtree's root
@@ -46,7 +46,8 @@ final class AtomicDeletion {
             return false;
         }
         byte[] flags = response.body().readBuffer();
-        // The server's virtual znode has czxid 0. Ignore a real znode that a user has created at this path.
+        // The virtual znode in which the server publishes the flags has czxid 0. Ignore a real znode that a user has
+        // created at this path.
         return response.body().readStat().czxid() == 0
                 && flags != null
                 && flags.length > 0

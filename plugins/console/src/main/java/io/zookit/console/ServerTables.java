@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * the admin commands return the same data to anyone who can reach the admin port.
  */
 final class ServerTables {
-    /** The row limit of a table. Other rows can be found with a filter. */
+    /** The row limit of a table. Rows beyond the limit can be found with a filter. */
     private static final int ROWS_MAX = 10_000;
     /** The maximum number of sessions listed for one watched znode. */
     private static final int SESSIONS_MAX = 20;

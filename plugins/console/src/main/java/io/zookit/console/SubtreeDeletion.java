@@ -108,8 +108,8 @@ final class SubtreeDeletion {
         }
         long bytesMax = pending.bytes() + ResponseLimits.BUFFER_BYTES / 4;
         for (int i = 0; i < parents.size(); i++) {
-            // Always queue the children of the last non-empty znode: they end up on top of the stack, which guarantees
-            // progress. If memory is short, the other non-empty znodes are requeued without their children.
+            // Always queue the children of the last non-empty znode: those children end up on top of the stack, which
+            // guarantees progress. If memory is short, the other non-empty znodes are requeued without their children.
             if (i == parents.size() - 1 || pending.bytes() < bytesMax) {
                 expand(parents.get(i));
             } else {

@@ -18,9 +18,9 @@ import java.util.UUID;
 
 /**
  * Imports one part of a file in {@link SubtreeFormat}. The browser splits the file into parts, each consisting of the
- * header line and some complete lines. It sends all parts in three passes: the first compares them with the tree, the
- * second writes the znodes, and the third raises the counters for sequential znodes. The server keeps no state between
- * requests, and never deletes a znode.
+ * header line and some complete lines. The browser sends all parts three times: the first pass compares the parts with
+ * the tree, the second writes the znodes, and the third raises the counters for sequential znodes. The server keeps no
+ * state between requests, and never deletes a znode.
  */
 final class SubtreeImport {
     static final int PART_BYTES_MAX = 2 << 20;
@@ -62,9 +62,9 @@ final class SubtreeImport {
      * Parses and validates a part.
      *
      * @param top the destination path for the root of the exported subtree
-     * @param withAcl whether to apply the ACLs of the file; otherwise new znodes are open and existing ones keep their
-     *     ACL
-     * @param firstLine the number, in the whole file, of the line after the header
+     * @param withAcl whether to apply the ACLs of the file; otherwise new znodes get the open ACL and existing ones
+     *     keep their ACL
+     * @param firstLine the line number, within the whole file, of this part's first line after the header
      */
     SubtreeImport(Znodes znodes, String top, boolean withAcl, String part, int firstLine) {
         this.znodes = znodes;

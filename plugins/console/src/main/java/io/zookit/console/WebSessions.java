@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps requests to web sessions. A user has a cookie with an unguessable token, and the credentials stay in server
- * memory. A guest is a browser on the local machine, with the permissions of an anonymous client. No one else can
- * access znodes.
+ * memory. A guest is a browser on the local machine, with the permissions of an anonymous client. Users and guests are
+ * both called <em>visitors</em>. No one else can access znodes.
  *
  * <p>The numbers of users and guests are limited, and the least recently active are evicted first. Thread-safe.
  */

@@ -49,7 +49,7 @@ final class Znodes implements AutoCloseable {
     }
 
     /** The data and stat of a znode. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared with equals().
     record Value(byte[] bytes, Stat stat) {}
 
     /** Returns whether a response reports that the znode is missing or that the client may not read it. */
@@ -57,14 +57,14 @@ final class Znodes implements AutoCloseable {
         return answer.error() == ErrorCode.NO_NODE.code() || answer.error() == ErrorCode.NO_AUTH.code();
     }
 
-    /** Returns whether a path is in the subtree that the server maintains. */
+    /** Returns whether a path is in the {@code /zookeeper} subtree, which the server maintains. */
     static boolean isSystem(String path) {
         return path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(ZnodePath.ZOOKEEPER + "/");
     }
 
     /**
      * Returns whether the server has masked the password hash of an ACL entry. Writing a masked entry back would lock
-     * out the user that it refers to.
+     * out the user that the entry refers to.
      */
     static boolean isMasked(Acl entry) {
         return entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x");

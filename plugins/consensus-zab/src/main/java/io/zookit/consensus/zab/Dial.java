@@ -81,8 +81,8 @@ final class Dial {
     /**
      * Blocks until the connection is established.
      *
-     * @throws IOException the failure of the last attempt, or if there is no address, the timeout expired, or the dial
-     *     was canceled
+     * @throws IOException if the last attempt failed, there is no address, the timeout expired, or the dial was
+     *     canceled
      */
     Socket open() throws IOException {
         try {

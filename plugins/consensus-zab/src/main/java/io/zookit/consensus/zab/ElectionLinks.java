@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the election connections. There is one per peer, and the election protocol keeps the one opened by the server
- * with the higher id. Either side may connect: a server that accepts a connection from a lower id closes it and
- * connects back.
+ * Manages the election connections. There is one connection per peer: the election protocol keeps the connection opened
+ * by the server with the higher id. Either side may connect, but a server that accepts a connection from a server with
+ * a lower id closes that connection and connects back.
  *
  * <p>The state is used only by the event loop. Handshakes run on separate threads.
  */
@@ -250,7 +250,10 @@ final class ElectionLinks {
         }
     }
 
-    /** Connects back to a server. The addresses in its greeting are used only if it is not a known member. */
+    /**
+     * Connects back to a server. The addresses in its initial message are used only if the server is not a known
+     * member.
+     */
     private void dialBack(long serverId, ElectionGreeting greeting) {
         drop(serverId);
         Dial current = dialing.get(serverId);

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * @param bindTriesMax the maximum number of attempts to bind a port, or 0 for no limit
  * @param listenOnAllAddresses whether the ports are bound on all addresses of the machine
  * @param standaloneEnabled whether the ensemble must keep at least two voters
- * @param autocreate whether this server votes without data as long as no other server has data
+ * @param autocreate whether this server, if it has no data, may vote as long as no other server has data
  * @param observerMasterPort the port on which followers serve observers, or 0
  * @param file the static configuration file, or empty if the server has none
  */

@@ -51,7 +51,7 @@ final class EventLoop {
         void released();
     }
 
-    /** Marks an event that never blocks. */
+    /** Wraps an event that was queued by {@link #ask} and never blocks. */
     private record Asked(Runnable event) implements Runnable {
         @Override
         public void run() {
@@ -64,7 +64,7 @@ final class EventLoop {
     private final Driven driven;
     private final Consumer<Throwable> fatal;
 
-    /** The lock for running a cycle. It has no permit before {@link #run} starts or after it returns. */
+    /** The lock for running a cycle. The semaphore has no permit before {@link #run} starts or after it returns. */
     private final Semaphore turn = new Semaphore(0);
     /** The dedicated thread while it is parked or about to park, so that other threads can wake it. */
     private final AtomicReference<@Nullable Thread> sleeper = new AtomicReference<>();
@@ -133,8 +133,9 @@ final class EventLoop {
 
     /**
      * Processes queued pipeline requests on the calling thread, and stops at the first event of another kind. Other
-     * events are left to another thread, because they may block on a full log queue while clients wait for the calling
-     * thread. If the caller is the log thread inside {@link #take}, all events are left to another thread.
+     * events are left to another thread, because such an event may block on a full log queue, which would delay the
+     * clients that the calling thread serves. If the caller is the log thread inside {@link #take}, all events are left
+     * to another thread.
      */
     void visit() {
         if (taker != Thread.currentThread() && events.peek() instanceof Asked && begin()) {

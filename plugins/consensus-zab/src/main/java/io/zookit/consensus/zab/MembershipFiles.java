@@ -97,8 +97,8 @@ final class MembershipFiles {
     }
 
     /**
-     * Returns the static file with a reference to the dynamic file in place of the keys that it supersedes. All other
-     * lines are preserved.
+     * Returns the text of the static file, in which a reference to the dynamic file replaces the settings that the
+     * dynamic file supersedes. All other lines are preserved.
      */
     static String pointingTo(Path dynamic, String text, boolean ownClientPort) {
         List<String> kept = new ArrayList<>();
@@ -106,7 +106,8 @@ final class MembershipFiles {
             String key = key(line);
             boolean gone = key.equals(DYNAMIC_KEY)
                     || key.matches("(server|group|weight)\\.[0-9]+")
-                    // The server line defines the role, and a later reconfiguration may change it.
+                    // Remove peerType too: the server line defines the role, and a later reconfiguration may change the
+                    // role.
                     || key.equals("peerType")
                     || key.equals("consensus.zab.peerType")
                     || (ownClientPort && (key.equals("clientPort") || key.equals("clientPortAddress")));

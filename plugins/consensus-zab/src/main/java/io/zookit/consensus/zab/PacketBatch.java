@@ -54,8 +54,8 @@ final class PacketBatch {
 
     /**
      * Returns whether a message supersedes the previous one. The protocol sends an ACK and a COMMIT per transaction,
-     * but the node treats both as watermarks and needs only the last of a consecutive run. Dropping the others
-     * saves about 3% of an ensemble's CPU time under pipelined writes.
+     * but the Zab node treats both as cumulative and needs only the last message of a consecutive run. Dropping the
+     * others saves about 3% of an ensemble's CPU time under pipelined writes.
      */
     private static boolean covers(QuorumMessage next, QuorumMessage before) {
         if (next instanceof QuorumMessage.Ack ack && before instanceof QuorumMessage.Ack earlier) {

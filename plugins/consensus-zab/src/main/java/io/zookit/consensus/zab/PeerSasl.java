@@ -156,7 +156,8 @@ final class PeerSasl {
             ByteBuffer bytes = stream.intake().need(Long.BYTES);
             return bytes.getLong(bytes.position()) == QuorumAuthPacket.MAGIC;
         } catch (EOFException greetedOnly) {
-            // A server with a lower id may send only the election greeting and then disconnect.
+            // A server with a lower id may send only the initial message of the election connection and then
+            // disconnect.
             return false;
         }
     }

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The byte stream of an open connection to another server. It hides whether TLS is used, which {@link PeerAuthenticator} has
- * already negotiated. One thread may read and one may write at a time; any thread may close it.
+ * The byte stream of an open connection to another server. It has the same interface with and without TLS;
+ * {@link PeerAuthenticator} has already performed any TLS handshake. One thread may read and one may write at a time;
+ * any thread may close it.
  */
 final class PeerStream implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerStream.class);
@@ -28,7 +29,7 @@ final class PeerStream implements Closeable {
      * Creates a blocking stream.
      *
      * @param socket the TCP socket
-     * @param carrier the TLS socket layered on it, or the TCP socket itself for plaintext
+     * @param carrier the TLS socket layered on the TCP socket, or the TCP socket itself for plaintext
      * @param intake the bytes read so far, followed by the carrier's input
      */
     PeerStream(Socket socket, Socket carrier, PeerInputBuffer intake) throws IOException {

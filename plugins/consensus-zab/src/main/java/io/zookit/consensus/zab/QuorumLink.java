@@ -40,13 +40,15 @@ final class QuorumLink implements TransferLink {
     private final LinkCounts counts;
     private final int standstillMillis;
 
-    /** Passes the consumer of a snapshot stream to the reader, which waits for it after a SNAP packet. */
+    /**
+     * Passes the consumer of a snapshot stream to the reader thread, which waits for the consumer after a SNAP packet.
+     */
     private final LinkedBlockingQueue<Incoming> takers = new LinkedBlockingQueue<>();
 
     /** Released by {@link #proceed} to let the reader finish a snapshot. */
     private final Semaphore done = new Semaphore(0);
 
-    /** The size of the delivered packets that the member is still buffering. Used only by the event loop. */
+    /** The size of the delivered packets that the Zab node is still buffering. Used only by the event loop. */
     private int keptKilobytes;
 
     private boolean readerEnded;
@@ -123,7 +125,7 @@ final class QuorumLink implements TransferLink {
         output.add(source);
     }
 
-    /** Ends the link after all earlier output. The caller must close it if that takes too long. */
+    /** Ends the link after all earlier output. The caller must close the link if writing that output takes too long. */
     void finish() {
         endRound();
         output.finish();
@@ -136,8 +138,8 @@ final class QuorumLink implements TransferLink {
     /**
      * Records that a batch of packets has been delivered.
      *
-     * @param kept whether the member is buffering some of them; they then count toward the input limit until
-     *     {@link #keptAreHandled}
+     * @param kept whether the Zab node is buffering some of the packets; the batch then counts toward the input limit
+     *     until {@link #keptAreHandled}
      */
     void handled(PacketBatch packets, boolean kept) {
         packets.messages().forEach(counts::countReceived);
@@ -171,7 +173,7 @@ final class QuorumLink implements TransferLink {
                 try {
                     packets.take(intake.unread(), DATA_BYTES_MAX);
                 } finally {
-                    // Deliver the packets that precede a malformed one too.
+                    // If a packet is malformed, still deliver the packets that precede it.
                     hand(packets, arrived, rest);
                 }
                 if (packets.endWithSnapshot()) {

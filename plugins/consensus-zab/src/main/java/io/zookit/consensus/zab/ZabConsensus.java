@@ -102,8 +102,8 @@ final class ZabConsensus implements EnsembleConsensus {
         listeners.listen("election", Member.Address::electionPort, elections::accepted, failed);
         listeners.listen("quorum", Member.Address::quorumPort, quorum::accepted, failed);
         if (settings.observerMasterPort() != 0) {
-            // Failure to bind this port is not fatal. Members on one host may share the setting, and those that cannot
-            // bind the port must still vote.
+            // Failure to bind this port is not fatal. Members on one host may share the observerMasterPort setting, and
+            // those that cannot bind the port must still vote.
             listeners.listen(
                     "observer master",
                     address -> settings.observerMasterPort(),

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A file gets its final name only after its header and first entries are synced.
- *   <li>The previous file is finished and synced before that.
+ *   <li>The previous file is finished and synced before the new file gets its final name.
  *   <li>Files are deleted one at a time, and each deletion is durable before the next starts.
  * </ul>
  */
@@ -276,7 +276,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
         deleteFrom(all, index + 1);
         LogFile last = all.get(index);
         try (DiskFile file = disk.open(last.path(), DiskCalls.Access.WRITE)) {
-            // Do not write a synced offset into a file that Apache ZooKeeper created.
+            // The header of a file that Apache ZooKeeper created does not record how far the file is synced. Do not add
+            // that offset.
             LogRecovery.cut(file, end, LogEnd.syncedOffset(file) != 0);
         }
         last.endsAt(end);

@@ -59,8 +59,8 @@ final class FileLogReader implements LogReader {
             LogCursor.Step step = entries.next(limit);
             LogFile successor = null;
             if (step != LogCursor.Step.ENTRY) {
-                // Look up the next file before reading the end offset of this one. The next file becomes visible only
-                // after the last entry of this file, so no entry can be missed.
+                // Look up the next file first, and read the end offset of this file afterwards. The next file becomes
+                // visible only once the last entry of this file is visible, so no entry can be missed.
                 successor = successorOf(Objects.requireNonNull(current));
                 limit = limit();
                 step = entries.next(limit);

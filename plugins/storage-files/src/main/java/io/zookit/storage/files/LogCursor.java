@@ -13,7 +13,7 @@ final class LogCursor {
     enum Step {
         /** A valid entry. */
         ENTRY,
-        /** The limit or zero padding; an entry may be appended here later. */
+        /** The cursor has reached the read limit or zero padding; an entry may be appended here later. */
         END,
         /** Bytes that are not a valid entry. */
         BAD
@@ -134,7 +134,8 @@ final class LogCursor {
         } catch (IOException e) {
             throw DiskFailure.of("read", path, e);
         }
-        // If the file was truncated concurrently, the rest of the window stays zero, which marks the end.
+        // If the file was truncated concurrently, the rest of the buffer stays zero, which marks the end of the
+        // entries.
         window.clear();
     }
 

@@ -103,8 +103,8 @@ record LogEnd(long firstStray) {
         }
 
         /**
-         * Returns how many bytes can be skipped because an entry that started there would have length 0. Most of the
-         * scanned range is unused preallocated space, so this skips most of the file.
+         * Returns how many bytes can be skipped because no entry can start in them: its length field would be 0. Most
+         * of the scanned range is unused preallocated space, so this skips most of the file.
          */
         private int room(int i, int count) {
             if (i + Long.BYTES > count || chunk.getLong(i) != 0) {

@@ -12,10 +12,10 @@ import java.util.List;
  * Finds the newest gap in the transaction log. Apache ZooKeeper leaves a gap when it receives a snapshot from its
  * leader: it keeps its older log files and may even continue to write to the same file.
  *
- * <p>A gap within an epoch is visible as a jump in the zxids. A gap at the end of an epoch is not, because the next
- * epoch restarts the zxid counter. Every epoch change is therefore treated as a gap, unless this plugin wrote the
- * transactions before and after it. In that case both are in the same file, or {@link LogLinks} records that their
- * files are consecutive.
+ * <p>A gap within an epoch is visible as a jump in the zxids. A gap at the end of an epoch is not visible, because the
+ * next epoch restarts the zxid counter. Every epoch change is therefore treated as a gap, unless this plugin wrote both
+ * the last transaction of the old epoch and the first of the new epoch. In that case both transactions are in the same
+ * file, or {@link LogLinks} records that their files are consecutive.
  */
 final class LogGaps {
     /**

@@ -10,8 +10,8 @@ final class LogIndex {
     /** Minimum distance between two indexed positions. */
     private static final long STEP_BYTES = 1 << 20;
     /**
-     * The maximum number of evenly spaced positions. Beyond them, the distance between positions grows with the offset,
-     * which keeps the index of a huge file small.
+     * The maximum number of evenly spaced positions. Beyond that number, the distance between positions grows with the
+     * offset, which keeps the index of a huge file small.
      */
     private static final int EVEN_STEPS = 1 << 12;
 
@@ -53,8 +53,8 @@ final class LogIndex {
     }
 
     /**
-     * Sets the final end of the file and drops positions beyond it. Such positions are also ignored later, because a
-     * reader may still report entries that it buffered before a truncation.
+     * Sets the final end of the file and drops positions beyond it. Positions beyond the end that are reported later
+     * are ignored too, because a reader may still report entries that it buffered before a truncation.
      */
     synchronized void end(long offset) {
         end = offset;

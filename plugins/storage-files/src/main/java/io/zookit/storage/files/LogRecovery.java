@@ -82,8 +82,9 @@ final class LogRecovery {
     }
 
     /**
-     * Returns whether the file has a header. Apache ZooKeeper leaves a file without one if it crashes right after
-     * creating it. Such a file need not be the newest, because the next transaction may belong to a later epoch.
+     * Returns whether the file has a header. Apache ZooKeeper leaves a file without a header if the server crashes
+     * right after creating the file. Such a file need not be the newest, because the next transaction may belong to a
+     * later epoch.
      *
      * @throws CorruptStorageException if the file contains other data instead
      */
@@ -136,8 +137,8 @@ final class LogRecovery {
     }
 
     /**
-     * Truncates a file. The synced offset in the header is updated first; in the opposite order, a crash between the
-     * two steps could leave a file that appears corrupt.
+     * Truncates a file. The header field that records how far the file is synced is updated first; in the opposite
+     * order, a crash between the two steps could leave a file that appears corrupt.
      */
     static void cut(DiskFile file, long end, boolean sayItIsSynced) throws IOException {
         if (sayItIsSynced) {

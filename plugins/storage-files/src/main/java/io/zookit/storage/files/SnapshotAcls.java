@@ -39,7 +39,7 @@ final class SnapshotAcls {
         this.expected = expected.size();
     }
 
-    /** Returns the number of a znode's ACL and marks the ACL as used. */
+    /** Returns the number that identifies a znode's ACL in the table, and marks the ACL as used. */
     long numberOf(List<Acl> list) {
         long number = numbers.of(list);
         if (number > inOrder.size()) {

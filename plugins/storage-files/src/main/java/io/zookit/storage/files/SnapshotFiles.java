@@ -38,7 +38,10 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;
     private final String packing;
-    /** The ACLs of the last snapshot written or the first one read. The next snapshot probably has the same ones. */
+    /**
+     * The ACLs of the last snapshot written or the first one read. The next snapshot probably has the same ACLs, so its
+     * ACL table starts with them.
+     */
     private volatile List<List<Acl>> lists = List.of();
 
     /**
@@ -103,7 +106,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     /**
      * Writes the snapshot of the initial state. This works even while another snapshot is being written, because the
-     * log needs it and cannot wait.
+     * transaction log needs the initial snapshot and cannot wait for it.
      *
      * @param content writes the state to the given sink
      */

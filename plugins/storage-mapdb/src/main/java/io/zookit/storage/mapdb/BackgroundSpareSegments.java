@@ -161,7 +161,10 @@ final class BackgroundSpareSegments implements SpareSegments {
         return Math.max(bytesMin, Math.min(bytes, usableBytes() / 2));
     }
 
-    /** Returns the free space. Preallocation is only an optimization and must not use space that writes need. */
+    /**
+     * Returns the free space, which limits preallocation. Preallocation is only an optimization and must not use space
+     * that writes need.
+     */
     private long usableBytes() {
         try {
             return disk.usableBytes(directory);

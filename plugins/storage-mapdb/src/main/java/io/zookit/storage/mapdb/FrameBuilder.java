@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Collects log records into a frame, the unit that one sync writes (see {@link FrameLayout}). The frame starts at the
- * same offset in the reusable buffer as in its disk block, so the buffer can be written in whole blocks. Not
+ * Collects log records into a frame, the unit that one sync writes (see {@link FrameLayout}). The frame's offset in the
+ * reusable buffer equals its offset within its first disk block, so the buffer can be written in whole blocks. Not
  * thread-safe; used only by the log thread.
  */
 final class FrameBuilder {
@@ -104,7 +104,10 @@ final class FrameBuilder {
         return frame.limit(end).position(0);
     }
 
-    /** Moves the records if the frame starts at a different block offset than expected, as after a segment roll. */
+    /**
+     * Moves the records if the frame starts at a different block offset than expected, for example because a new
+     * segment was started.
+     */
     private void moveTo(int newStart) {
         if (newStart != start) {
             int from = start + FrameLayout.HEADER_BYTES;

@@ -127,7 +127,10 @@ final class FrameCursor {
         return Step.BAD;
     }
 
-    /** Loads bytes starting at {@link #offset} into the window and returns their position in the window. */
+    /**
+     * Loads bytes starting at {@link #offset} into the read buffer (the window) and returns their position in that
+     * buffer.
+     */
     private int load(int bytes, long limit) {
         if (offset < windowOffset || offset + bytes > windowOffset + windowBytes) {
             // Read a full window, but not beyond the limit.
@@ -197,12 +200,12 @@ final class FrameCursor {
         return syncedOffset;
     }
 
-    /** Returns the zxid of the frame's first record, or the previous zxid if the frame is empty. */
+    /** Returns the zxid of the frame's first record or, if the frame is empty, of the last record that precedes it. */
     long firstZxid() {
         return firstZxid;
     }
 
-    /** Returns the zxid of the frame's last record, or the previous zxid if the frame is empty. */
+    /** Returns the zxid of the frame's last record or, if the frame is empty, of the last record that precedes it. */
     long lastZxid() {
         return lastZxid;
     }

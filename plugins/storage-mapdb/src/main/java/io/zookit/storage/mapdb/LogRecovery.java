@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The log ends at the first offset without a valid frame (record batch) in the last segment. Any data from that
  * offset on is normally a torn write that was never acknowledged, and is truncated. If the data is known to have been
  * synced, however, it was corrupted afterwards, and recovery fails without truncating it. Two things prove such a sync:
- * a later valid frame that records a greater synced offset, or the existence of a later segment, which is created only
- * after its predecessor is synced. Earlier segments are validated when they are read.
+ * a later valid frame whose header records that the segment was synced beyond that offset, or the existence of a later
+ * segment, which is created only after its predecessor is synced. Earlier segments are validated when they are read.
  */
 final class LogRecovery {
     /**
@@ -38,7 +38,8 @@ final class LogRecovery {
      * The end of a segment, opened for appending.
      *
      * @param tail the position at which frames are appended
-     * @param lastZxid the zxid of the segment's last record, or the previous zxid if the segment is empty
+     * @param lastZxid the zxid of the segment's last record, or the last zxid of the preceding segment if this one is
+     *     empty
      * @param hasRecords whether the segment contains any records
      */
     record End(SegmentTail tail, long lastZxid, boolean hasRecords) {}

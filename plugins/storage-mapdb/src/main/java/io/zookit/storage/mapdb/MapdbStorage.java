@@ -115,9 +115,9 @@ final class MapdbStorage extends StorageOnDisk {
     }
 
     /**
-     * Fails if files of one kind exist only in the wrong directory. This happens when a second directory is configured
-     * after data was written, and the storage would then open without part of its data. If the correct directory also
-     * has such files, the check passes, because the storage is already using them.
+     * Fails if the log files or the snapshot files exist only in the wrong directory. This happens when a second
+     * directory is configured after data was written, and the storage would then open without part of its data. If the
+     * correct directory also has such files, the check passes, because the storage is already using them.
      */
     private void refuseMisplaced(String prefix, Path directory, String key, Path belongsTo) {
         List<Long> misplaced = FileNames.zxids(disk, directory, prefix);

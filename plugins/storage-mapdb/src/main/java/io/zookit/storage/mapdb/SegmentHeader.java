@@ -25,8 +25,8 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
     private static final int CRC_OFFSET = BYTES - Integer.BYTES;
 
     /**
-     * Returns the marker in each frame header. It makes scanning for frames cheap, and a client that controls the
-     * payload cannot predict it.
+     * Returns the marker that is stored in the header of each frame (record batch). The marker makes scanning for
+     * frames cheap, and a client that controls the payload cannot predict the marker's value.
      */
     int mark() {
         return (int) (salt ^ (salt >>> 32)) | 1;

@@ -99,8 +99,8 @@ final class SegmentTail {
     }
 
     /**
-     * Makes the next frame declare all preceding data as synced. This is valid for a file that is synced completely
-     * before it gets its final name.
+     * Makes the header of the next frame record all preceding data as synced, although no fsync has happened yet. This
+     * is valid only for a file that will be synced completely before it gets its final name.
      */
     void claimSynced() {
         syncedOffset = end;
@@ -111,7 +111,10 @@ final class SegmentTail {
         segment.readableEnd(end);
     }
 
-    /** Truncates the unused space. This need not be durable, because trailing zeros also mark the end. */
+    /**
+     * Truncates the unused space. The truncation need not be durable, because trailing zeros also mark the end of the
+     * frames.
+     */
     void releaseRoom() {
         if (end < capacity) {
             volume.truncate(end);

@@ -65,7 +65,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private boolean rollWanted;
     // Set if the next record follows a gap. It then starts a new segment, whose header records the gap.
     private boolean gapAhead;
-    // Set if the log has changed since it was opened and must therefore be sealed on close.
+    // Set if the log has changed since it was opened, so that close() must seal it with an empty frame.
     private boolean needsSeal;
     private @Nullable StorageException failure;
 
@@ -75,7 +75,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
      * @param spares the source of segment files; closed by this log
      * @param salts the source of random segment salts
      * @param found the result of recovery
-     * @param snapshotGap tracks the gap that cannot be detected from zxids
+     * @param snapshotGap tracks the <em>snapshot gap</em>: the transactions that are missing from the log because the
+     *     server received a snapshot from its leader instead. Such a gap cannot be detected from the zxids if the log
+     *     continues in a later epoch
      * @param place the log directory marker, updated when the log becomes non-empty or empty
      */
     SegmentedLog(
@@ -124,8 +126,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public long unbrokenFrom() {
-        // The end of a snapshot gap is stored before the record that follows the gap. If that record was never logged,
-        // the stored zxid exceeds lastZxid and may have replaced the end of an older gap. The log is then known to be
+        // Installing a leader's snapshot can leave a gap in the log (see SnapshotGap). The zxid of the first record
+        // after the gap is stored first, and the record is logged afterwards. If a crash came in between, the stored
+        // zxid exceeds lastZxid and may have overwritten the stored end of an older gap. The log is then known to be
         // contiguous only from its last record.
         return Math.max(afterShownGap(), Math.min(snapshotGap.end(), lastZxid));
     }
@@ -259,8 +262,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     }
 
     /**
-     * Requests preallocation of the next segment once the current one is half full or a roll is pending. If the current
-     * segment was not preallocated, also requests an early roll.
+     * Requests preallocation of the next segment once the current one is half full or a roll (a switch to a new
+     * segment) is pending. If the current segment was not preallocated, also requests an early roll.
      */
     private void lookAhead() {
         SegmentTail current = tail;
@@ -287,7 +290,10 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         return new SegmentedLogReader(disk, () -> segments, this::forget, afterZxid);
     }
 
-    /** Drops a segment whose file no longer exists, and all older ones, after another process has purged the log. */
+    /**
+     * Removes a segment whose file no longer exists, and all older segments, from the list. Called when another process
+     * has purged the log.
+     */
     private void forget(LogSegment gone) {
         synchronized (listLock) {
             segments = segments.stream()
@@ -425,8 +431,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     }
 
     /**
-     * Closes the files. On a clean shutdown an empty frame seals the log. It proves that all preceding data was synced,
-     * so later corruption of the last frame is not mistaken for a torn write.
+     * Closes the files. On a clean shutdown an empty frame seals the log. That frame proves that all preceding data was
+     * synced, so later corruption of the last frame is not mistaken for a torn write.
      */
     @Override
     public void close() {

@@ -40,7 +40,10 @@ final class SnapshotLayout {
     static final byte ACL = 2;
     static final byte NODE = 3;
 
-    /** Blocks per table node. Two full nodes fill a page; MapDB 3.1.0 requires a node to be smaller than a page. */
+    /**
+     * Blocks per node of the MapDB table (not a znode). Two full table nodes fill a page; MapDB 3.1.0 requires a node
+     * to be smaller than a page.
+     */
     static final int BLOCKS_IN_NODE = 4;
 
     static final int PAGE_BYTES = 256 * 1024;
@@ -51,7 +54,10 @@ final class SnapshotLayout {
     /** Size of the fixed-length fields that follow the path in a NODE record. */
     static final int NODE_FIXED_BYTES = 4 * Integer.BYTES + 6 * Long.BYTES + Integer.BYTES;
 
-    /** Offsets in the MapDB 3.1.0 table header of the number of pages after the first and of the page size. */
+    /**
+     * The offsets of two fields in the MapDB 3.1.0 table header: the page count, which excludes the first page, and the
+     * page size.
+     */
     static final long TABLE_PAGE_COUNT_OFFSET = 24;
 
     static final long TABLE_PAGE_BYTES_OFFSET = 32;

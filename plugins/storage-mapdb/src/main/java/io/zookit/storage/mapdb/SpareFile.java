@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A file that will become a log segment, either zero-filled or empty.
  *
  * <p>Overwriting synced zeros changes neither the length of the file nor its block allocation, so an fsync writes no
- * metadata. An individual write then takes two thirds of the time that it takes in an empty file. Batched writes do not
- * benefit; for them, zero-filling would only write each block twice.
+ * metadata. A single synced write then takes two thirds of the time that it takes in an empty file. Batched writes do
+ * not benefit; for those, zero-filling would only write each block twice.
  *
  * @param volume the file, open for writing
  * @param bytes the length of the file, or the length to which it may grow
@@ -104,7 +104,8 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
 
     /**
      * Opens the spare file of a previous run. The file is first renamed to a temporary name, so that the next startup
-     * deletes it if this run crashes. After a crash, the file might no longer contain only zeros.
+     * deletes it if this run crashes. That is necessary because after a crash the file might no longer contain only
+     * zeros.
      *
      * @return the file, or {@code null} if there is none of this length
      * @throws StorageException if the file cannot be opened or deleted

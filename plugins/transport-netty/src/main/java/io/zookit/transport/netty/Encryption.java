@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * State shared by all TLS connections: the key material and a thread pool for handshake tasks. These tasks take a
- * millisecond or more, so running them off the event loops keeps existing clients served while thousands reconnect.
- * Idle threads exit. Thread-safe.
+ * millisecond or more, so they run outside the event loops, which can then keep serving existing clients while
+ * thousands of other clients reconnect. Idle threads exit. Thread-safe.
  */
 final class Encryption implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
@@ -74,7 +74,7 @@ final class Encryption implements Executor {
         return failures;
     }
 
-    /** Reserves one of the concurrent handshakes, and returns false if the limit is reached. */
+    /** Reserves a slot for a handshake, and returns false if the limit on concurrent handshakes is reached. */
     boolean tryBeginHandshake() {
         if (handshakes.getAndUpdate(count -> count < handshakesMax ? count + 1 : count) < handshakesMax) {
             return true;
@@ -84,8 +84,8 @@ final class Encryption implements Executor {
     }
 
     /**
-     * Creates Netty's TLS handler for a new connection, which releases the reservation of {@link #tryBeginHandshake}
-     * when the handshake ends.
+     * Creates Netty's TLS handler for a new connection. The handler releases the slot reserved by
+     * {@link #tryBeginHandshake} when the handshake ends.
      *
      * @param tasks runs the slow handshake tasks
      */

@@ -86,7 +86,7 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
      * Returns the next part without copying it, for a handler that does not accept regions. The part remains pending
      * until its write completes.
      *
-     * @return the part, or {@code null} if the connection has used up its quota for this cycle
+     * @return the part, or {@code null} if the connection has used up its write quota for this event loop cycle
      */
     @Nullable
     ByteBuf nextPart(int bytesMax) {
@@ -136,7 +136,7 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
 
     @Override
     protected void deallocate() {
-        // Only the region count needs updating; the byte array is garbage collected.
+        // Only the shared buffer's count of unfinished regions needs updating; the byte array is garbage collected.
         piece.count(-1);
     }
 }

@@ -74,7 +74,10 @@ final class InboundBufferBudget {
         return bytes >= bytesMax / 2;
     }
 
-    /** Returns whether a connection with a partial request may be read. If not, it is queued and notified later. */
+    /**
+     * Returns whether a connection with a partial request may be read. If not, the connection is queued and notified
+     * later.
+     */
     boolean mayRead(Reader reader) {
         if (!isFull() || finishing.containsKey(reader)) {
             waiting.remove(reader);

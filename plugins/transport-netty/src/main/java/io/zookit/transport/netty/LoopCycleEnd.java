@@ -21,7 +21,9 @@ import org.slf4j.LoggerFactory;
 final class LoopCycleEnd implements Runnable, Executor {
     private static final Logger LOG = LoggerFactory.getLogger(LoopCycleEnd.class);
 
-    /** Large enough to read a pipelining client in one call, and small enough to stay in the CPU cache. */
+    /**
+     * Large enough to read a client's pipelined requests in one system call, and small enough to stay in the CPU cache.
+     */
     static final int RECEIVE_BYTES = 64 * 1024;
     /** Read size when memory is low; sufficient for short requests. */
     private static final int SMALL_RECEIVE_BYTES = 8 * 1024;
@@ -151,8 +153,8 @@ final class LoopCycleEnd implements Runnable, Executor {
     private void look() {
         looks = false;
         inputRoom.look(RECEIVE_BYTES);
-        // Schedule the next check here. If the connections that may finish their requests are idle, there may be no
-        // further cycle to schedule it.
+        // Schedule the next check here. If the connections that the budget allows to finish their partial requests are
+        // idle, no further cycle may run in which to schedule the check.
         lookSoon();
     }
 

@@ -51,7 +51,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     private boolean stoppedByReceiver;
     private boolean slowReader;
-    /** Whether to notify the pipeline when pending output falls to the low watermark. */
+    /** Whether to notify the request pipeline when pending output falls to the low watermark. */
     private boolean muchPending;
 
     private boolean inputEnded;
@@ -127,7 +127,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
     }
 
-    /** Registers the connection with the pipeline and obtains its receiver. */
+    /** Registers the connection with the request pipeline and obtains the receiver for inbound bytes. */
     void open() {
         round.opened(this);
         try {
@@ -209,7 +209,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     /** Called when the peer has closed its output. All earlier bytes have been delivered or are retained. */
     void inputEnded() {
-        // Delivered requests may get a response at the end of this cycle, so close only after that.
+        // Delivered requests may get a response at the end of this event loop cycle, so close only after the cycle.
         inputEnded = true;
         touch();
     }
@@ -428,8 +428,8 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     /**
-     * Handles the close timeout. Restarts the timeout if more output has been written since it was set, and otherwise
-     * aborts the connection. A slow peer thus receives all output, except during transport shutdown.
+     * Handles the close timeout. Restarts the timeout if more output has been written since the timeout started, and
+     * otherwise aborts the connection. A slow peer thus receives all output, except during transport shutdown.
      */
     private void cutUnlessTaking(long pendingBefore) {
         if (lingers && outgoing.pendingBytes() < pendingBefore) {

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param threads the number of event loops, at least 1
  * @param polling the I/O multiplexing mechanism
  * @param tcpKeepAlive whether TCP keepalive is enabled
- * @param writeHighBytes reading from a connection pauses while more than this many copied bytes are pending
+ * @param writeHighBytes reading from a connection pauses while more than this many copied bytes are waiting to be
+ *     written to it; immutable bytes that are queued without a copy do not count
  * @param writeLowBytes reading resumes when at most this many copied bytes are pending
  * @param partialRequestBytes the memory budget for partially received requests
  * @param closeTimeoutMillis how long a closing connection, or the whole transport, waits for the peer

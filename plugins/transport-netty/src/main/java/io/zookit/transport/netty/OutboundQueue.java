@@ -58,7 +58,8 @@ final class OutboundQueue {
      * Appends bytes from a thread other than the event loop.
      *
      * @param unchanging whether the bytes are immutable and need no copy
-     * @return whether the event loop must be woken, which is true for the first bytes since it last collected them
+     * @return whether the event loop must be woken, which is true for the first bytes since the event loop last drained
+     *     the second queue
      */
     boolean appendForeign(ByteBuffer bytes, boolean unchanging) {
         synchronized (this) {
@@ -169,7 +170,10 @@ final class OutboundQueue {
     static final class WrittenPromise extends DefaultChannelPromise {
         private final int bytes;
         private final boolean unchanging;
-        /** The region, which tracks its own progress; {@code null} for a chunk that is counted as a whole. */
+        /**
+         * The region of immutable bytes, which updates the counters itself as it is written; {@code null} for a chunk
+         * that is counted as a whole.
+         */
         private final @Nullable ImmutableRegion region;
 
         WrittenPromise(ChannelHandlerContext context, int bytes, boolean unchanging, @Nullable ImmutableRegion region) {

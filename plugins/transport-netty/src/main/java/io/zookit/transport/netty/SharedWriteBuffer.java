@@ -7,8 +7,8 @@ import java.util.Iterator;
 
 /**
  * The shared direct buffer through which an event loop writes heap bytes to its sockets, one piece at a time. Each
- * connection has a write quota per cycle, so thousands of large responses progress together and small responses do not
- * wait for them. Not thread-safe; used only by the event loop.
+ * connection has a write quota per event loop cycle, so thousands of large responses progress together and do not delay
+ * small responses. Not thread-safe; used only by the event loop.
  */
 final class SharedWriteBuffer {
     /**
@@ -41,7 +41,7 @@ final class SharedWriteBuffer {
         round++;
     }
 
-    /** Adjusts the number of regions that are not yet completely written. */
+    /** Adjusts the number of {@link ImmutableRegion}s that are not yet completely written. */
     void count(int more) {
         regions += more;
     }

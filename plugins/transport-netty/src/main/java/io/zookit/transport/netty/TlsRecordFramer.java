@@ -77,8 +77,8 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     /**
-     * Handles the first-byte timeout. A TLS-only port closes the connection. On a unified port it stays open and is
-     * subject to the same timeouts as a plaintext connection.
+     * Handles the first-byte timeout. A TLS-only port closes the connection. On a port that accepts both TLS and
+     * plaintext, the connection stays open and is subject to the same timeouts as a plaintext connection.
      */
     private void wasSilent() {
         silence = null;

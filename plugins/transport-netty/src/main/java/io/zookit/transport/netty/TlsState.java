@@ -52,8 +52,8 @@ final class TlsState {
     }
 
     /**
-     * Returns whether a call of {@link #write} is in progress. If so, the caller need not call it again when a part has
-     * been written, because the running call continues with the next part.
+     * Returns whether a call of {@link #write} is in progress. If so, the caller need not call that method again when a
+     * part has been written, because the running call continues with the next part.
      */
     boolean isWriting() {
         return writing;
@@ -63,7 +63,8 @@ final class TlsState {
      * Writes as much pending output as the socket accepts.
      *
      * @param written notified when a part has been written or dropped
-     * @return false if the quota is used up and the call must be repeated in the next cycle
+     * @return false if the connection has used up its write quota for this event loop cycle, so that the call must be
+     *     repeated in the next cycle
      */
     boolean write(
             ChannelHandlerContext context,
@@ -122,7 +123,7 @@ final class TlsState {
         var unused = handler.closeOutbound();
     }
 
-    /** Releases the partially written region, if there is one. */
+    /** Releases the partially written {@link ImmutableRegion}, if there is one. */
     void release() {
         if (region != null) {
             region.release();

@@ -32,7 +32,10 @@ import org.slf4j.LoggerFactory;
 final class SelectorConnection implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(SelectorConnection.class);
 
-    /** Reading pauses while more than this many copied bytes are pending. */
+    /**
+     * Reading pauses while more than this many copied bytes are waiting to be written. Immutable bytes that are queued
+     * without a copy do not count.
+     */
     private static final long WRITE_HIGH_BYTES = 256 * 1024;
     /** Reading resumes when at most this many copied bytes are pending. */
     private static final long WRITE_LOW_BYTES = 64 * 1024;
@@ -40,14 +43,14 @@ final class SelectorConnection implements Connection {
     private static final int GATHERED_MAX = 64;
     /** Maximum size of one write. The JDK copies the data to a direct buffer of that size and caches the buffer. */
     private static final int WRITTEN_BYTES_MAX = 64 * 1024;
-    /** Maximum number of writes per cycle, for fairness between connections. */
+    /** Maximum number of writes per selector cycle, for fairness between connections. */
     private static final int CALLS_PER_ROUND = 16;
 
     private final SelectorLoop loop;
     private final SocketChannel channel;
     private final SelectionKey key;
     private final PeerFacts peer;
-    /** Pending output. Its monitor guards the queue and every update of the two counters. */
+    /** Pending output. Its monitor guards the queue and every update of the two byte counters below. */
     private final ArrayDeque<Sent> outgoing = new ArrayDeque<>();
 
     private volatile long pendingBytes;
@@ -65,7 +68,7 @@ final class SelectorConnection implements Connection {
     private boolean touched;
     private boolean stoppedByReceiver;
     private boolean slowReader;
-    /** Whether to notify the pipeline when pending output falls to the low watermark. */
+    /** Whether to notify the request pipeline when pending output falls to the low watermark. */
     private boolean muchPending;
 
     private boolean inputEnded;
@@ -104,7 +107,7 @@ final class SelectorConnection implements Connection {
         return made;
     }
 
-    /** Registers the connection with the pipeline and obtains its receiver. */
+    /** Registers the connection with the request pipeline and obtains the receiver for inbound bytes. */
     void open(ConnectionHandler handler) {
         try {
             receiver = handler.opened(this);
@@ -248,7 +251,10 @@ final class SelectorConnection implements Connection {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
-    /** Appends input to the unconsumed bytes. The buffer grows by half, so a request that arrives in many reads is copied in linear time. */
+    /**
+     * Appends input to the unconsumed bytes. When it is full, the buffer grows by 50%, so a request that arrives in
+     * many reads is copied in linear time.
+     */
     private ByteBuffer appended(ByteBuffer kept, ByteBuffer input) {
         int end = kept.limit();
         int length = input.remaining();

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class SelectorLoop implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SelectorLoop.class);
 
-    /** Large enough to read a pipelining client in one call. */
+    /** Large enough to read a client's pipelined requests in one system call. */
     private static final int RECEIVE_BYTES = 64 * 1024;
     /** Resolution of the close timeout and of the accept pause. */
     private static final long LOOK_MILLIS = 20;
