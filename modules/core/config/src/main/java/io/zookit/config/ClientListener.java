@@ -53,7 +53,7 @@ record ClientListener(
             // The line advertises the secure port, and there is no plaintext port.
             return new ClientListener(Optional.empty(), port, lineHost.or(() -> host), Optional.empty());
         }
-        // If only clientPortAddress is set, it restricts the host for the server line's port.
+        // If only clientPortAddress is set, the server listens on that host, with the port from its server line.
         OptionalInt ownPort = port.isPresent() ? port : OptionalInt.of(linePort);
         // Port 0, used by embedded servers, selects any free port regardless of the server line.
         boolean samePort = ownPort.getAsInt() == 0 || ownPort.getAsInt() == linePort;

@@ -40,7 +40,7 @@ public final class Config {
         this.values = new Values(entries, problems);
         this.ensemble = EnsembleReader.read(entries.values(), values.flag("multiAddress.enabled"), problems);
         this.clients = clients(serverId());
-        // If the file could not be read, errors about missing keys would only obscure that.
+        // If the file could not be read, errors about missing keys would only obscure the read failure.
         if (whole) {
             ConfigChecks.check(this, problems);
         }
@@ -166,7 +166,7 @@ public final class Config {
 
     /**
      * Reports the keys that have no effect: unknown keys, and known keys that this version does not use. Call this
-     * after the plugins are discovered, because they may support additional keys. Unknown keys under Zookit's own
+     * after the plugins are discovered, because plugins may support additional keys. Unknown keys under Zookit's own
      * prefixes ({@link KeyCatalogue#isOwn}) are left for the caller to validate against the plugins.
      *
      * @param pluginAliases the keys that the selected plugins support
@@ -203,8 +203,9 @@ public final class Config {
     }
 
     /**
-     * Returns the value in effect for each key that the server itself uses, in the order of the reference. Values that the server
-     * derives or adjusts, such as the session timeouts, are the ones it computes. Keys that have no value are omitted.
+     * Returns the value in effect for each key that the server itself uses, in the order of the configuration
+     * reference. If the server derives or adjusts a value, such as a session timeout, the result holds the computed
+     * value. Keys that have no value are omitted.
      */
     public List<ConfigEntry> effectiveEntries() {
         return EffectiveEntries.of(this);
@@ -260,7 +261,8 @@ public final class Config {
     }
 
     /**
-     * Returns the client port from {@code clientPort} or the server's own line: 0 for any free port, or empty for none.
+     * Returns the client port from {@code clientPort} or this server's {@code server.N} line: 0 for any free port, or
+     * empty for none.
      */
     public OptionalInt clientPort() {
         return clients.port();
@@ -279,8 +281,8 @@ public final class Config {
     }
 
     /**
-     * Returns the host name or address on which to listen for clients, from {@code clientPortAddress} or the server's
-     * own line. Empty means all addresses.
+     * Returns the host name or address on which to listen for clients, from {@code clientPortAddress} or this server's
+     * {@code server.N} line. Empty means all addresses.
      */
     public Optional<String> clientPortAddress() {
         return clients.host();
@@ -313,7 +315,9 @@ public final class Config {
         return ClientListener.ownLine(ensemble, serverId(), mode() == Mode.STANDALONE);
     }
 
-    /** Returns the conflict between the client address keys and the server's own line, if there is one. */
+    /**
+     * Returns the conflict between the client address keys and this server's {@code server.N} line, if they conflict.
+     */
     Optional<Problem> clientContradiction() {
         return clients.contradiction();
     }
@@ -418,8 +422,8 @@ public final class Config {
     }
 
     /**
-     * Returns the required authentication schemes. A client must authenticate with one of them before it can make
-     * requests. Empty if authentication is optional.
+     * Returns the required authentication schemes. A client must authenticate with one of these schemes before it can
+     * make requests. Empty if authentication is optional.
      */
     public Set<String> requiredAuthSchemes() {
         if (values.flag("sessionRequireClientSASLAuth")) {

@@ -299,8 +299,8 @@ final class ConfigChecks {
     }
 
     /**
-     * Rejects server ids above 254 if TTL znodes are enabled. A session id starts with the server id, and one that
-     * starts with 255 would look like the owner value of a TTL znode.
+     * Rejects server ids above 254 if TTL znodes are enabled. A session id starts with the server id, and a session id
+     * that starts with 255 would look like the owner value of a TTL znode.
      */
     private void checkTtlIds(Ensemble ensemble) {
         for (Member member : ensemble.members().values()) {

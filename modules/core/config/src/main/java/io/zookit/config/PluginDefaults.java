@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Determines the plugins that a server uses without an explicit {@code plugin.<kind>} key. These are the default plugin
- * of each kind and the plugins that other configuration keys require.
+ * Determines the plugins that a server uses without an explicit {@code plugin.<kind>} key. These plugins are the
+ * default plugin of each kind, plus the plugins that other configuration keys require.
  */
 public final class PluginDefaults {
     static final String TRANSPORT = "netty";
@@ -84,7 +84,10 @@ public final class PluginDefaults {
 
     private PluginDefaults() {}
 
-    /** Returns the entry {@code plugin.<kind>}, or one with its default value, which may be empty. */
+    /**
+     * Returns the entry {@code plugin.<kind>}. If that key is not set, returns an entry with the key's default value,
+     * which may be empty.
+     */
     public static ConfigEntry selection(Config config, String kind) {
         String key = "plugin." + kind;
         if (kind.equals("consensus")) {

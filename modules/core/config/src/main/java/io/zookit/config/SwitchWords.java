@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * The words that turn a boolean key on or off. Apache ZooKeeper parses different boolean keys by different rules. For
- * example, some keys are disabled only by {@code no}, so {@code false} enables them. Zookit applies the same rule to
- * each key as Apache ZooKeeper does.
+ * example, some keys are disabled only by {@code no}, so {@code false} enables those keys. Zookit applies the same rule
+ * to each key as Apache ZooKeeper does.
  */
 public enum SwitchWords {
     /**
@@ -25,7 +25,7 @@ public enum SwitchWords {
     },
     /**
      * Accepts {@code true} and {@code false}. Apache ZooKeeper fails to start with any other value, but Zookit also
-     * accepts those of {@link #OWN}.
+     * accepts the values of {@link #OWN}.
      */
     TRUE_OR_FALSE("true", "false", true) {
         @Override

@@ -12,10 +12,10 @@ import java.nio.file.Path;
 /**
  * Reads and decodes a configuration file in any of the encodings that editors commonly use.
  *
- * <p>Apache ZooKeeper reads {@code zoo.cfg} as ISO 8859-1, like any properties file, even if a directory name in it was
- * saved in another encoding. Zookit does the same, so that both servers find the data in the same directory. Zookit
- * also decodes files that Apache ZooKeeper cannot read: it skips a UTF-8 byte order mark, and supports UTF-16 and
- * UTF-32.
+ * <p>Apache ZooKeeper reads {@code zoo.cfg} as ISO 8859-1, like any properties file, even if a directory name in the
+ * file was saved in another encoding. Zookit does the same, so that both servers find the data in the same directory.
+ * Zookit also decodes files that Apache ZooKeeper cannot read: it skips a UTF-8 byte order mark, and supports UTF-16
+ * and UTF-32.
  */
 final class TextFile {
     /** The maximum file size, which is far larger than any real configuration. */
@@ -71,7 +71,9 @@ final class TextFile {
         throw new IOException("it contains binary data. Save the file as plain text, in UTF-8 or ASCII");
     }
 
-    /** Replaces non-ASCII characters with Unicode escapes, so that they are not later treated as ISO 8859-1. */
+    /**
+     * Replaces non-ASCII characters with Unicode escapes, so that those characters are not later decoded as ISO 8859-1.
+     */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.chars().forEach(c -> {

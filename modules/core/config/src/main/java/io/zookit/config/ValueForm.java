@@ -33,8 +33,8 @@ public record ValueForm(Kind kind, long min, long max, String unit, SwitchWords 
         DEFAULT
     }
 
-    // Compare these constants with ==, as is done for keys, because the first call of a record's equals method adds 30
-    // ms to startup.
+    // Compare these constants with ==, as is done for Key instances, because the first call of a record's equals method
+    // adds 30 ms to startup.
     static final ValueForm SWITCH = words(SwitchWords.ON_BY_TRUE);
     static final ValueForm STRICT_SWITCH = words(SwitchWords.TRUE_OR_FALSE);
     static final ValueForm OWN_SWITCH = words(SwitchWords.OWN);

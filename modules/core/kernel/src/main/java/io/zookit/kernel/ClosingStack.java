@@ -5,9 +5,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stack of resources that are closed in the reverse of their start order. {@link #close} closes all of them even if
- * some fail, and does so only once: a concurrent caller waits for the first and then finds the stack empty.
- * Thread-safe.
+ * A stack of resources that are closed in the reverse of their start order. {@link #close} closes all resources even if
+ * some fail to close, and does so only once: a concurrent caller waits for the first caller and then finds the stack
+ * empty. Thread-safe.
  *
  * <p>Push each resource before starting it, so that the same close cleans up after a partial startup:
  *

@@ -57,7 +57,7 @@ public sealed interface PluginSource
 
     /**
      * Returns an equivalent source whose module descriptors are read now instead of when the plugins are loaded. This
-     * lets startup read them in parallel with other work.
+     * lets startup read the descriptors in parallel with other work.
      */
     static PluginSource read(PluginSource source) {
         return source instanceof Directories found && Files.isDirectory(found.root())

@@ -51,9 +51,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The plugins of one server: selected, configured and created, but not started. The startup thread starts them in the
- * order metrics and management, authentication ({@link #startAuthentication}), storage, consensus and transport, and registers them
- * with a {@link ClosingStack} for shutdown.
+ * The plugins of one server: selected, configured and created, but not started. The startup thread starts them in this
+ * order: metrics and management, authentication ({@link #startAuthentication}), storage, consensus and transport. It
+ * also registers them with a {@link ClosingStack} for shutdown.
  */
 public final class Plugins {
     private static final Logger LOG = LoggerFactory.getLogger(Plugins.class);
@@ -357,7 +357,7 @@ public final class Plugins {
     }
 
     /**
-     * Runs a task on the calling thread and logs any plugin that blocks it for a long time.
+     * Runs a task on the calling thread and logs any plugin that blocks the task for a long time.
      *
      * @param what the activity for log messages: "start" or "stop"
      */

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the state thread and sends one chunk of a response per cycle, so that a long response does not delay other
  * clients. Only process and host information is collected on a separate thread. A response continues for as long as the
  * client keeps reading it.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class FourLetterCommandRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FourLetterCommandRunner.class);
@@ -39,8 +41,8 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
     /**
-     * The maximum number of unread bytes at which a connection is closed right after a short response. That much fits
-     * into the socket buffers, so its delivery need not be monitored.
+     * The maximum number of unread bytes at which a connection is closed right after a short response. That many bytes
+     * fit into the socket buffers, so their delivery need not be monitored.
      */
     private static final long SHORT_BYTES_MAX = 16 << 10;
     /**
@@ -209,7 +211,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     /** Continues a response and returns whether it has ended. */
     private boolean continueResponses(Response answer) {
         if (answer.isStuck(clock.monotonicMillis())) {
-            // Closing with unread bytes pending makes the transport abort the connection, so the client does not
+            // If unread bytes are pending at the close, the transport aborts the connection, so the client does not
             // mistake the partial response for a complete one.
             answer.connection.transport().close();
             return true;

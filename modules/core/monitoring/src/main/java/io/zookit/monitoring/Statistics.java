@@ -178,7 +178,7 @@ public final class Statistics {
     }
 
     /**
-     * Records that a transaction of an ensemble was applied, which happens as soon as this server learns of its commit.
+     * Records that this ensemble member has applied a transaction, which it does as soon as it receives the commit.
      *
      * @param millis the time since the leader created the transaction; it depends on the clocks of both servers
      * @param led whether this server is the leader

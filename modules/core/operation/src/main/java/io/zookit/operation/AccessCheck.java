@@ -129,7 +129,8 @@ public final class AccessCheck {
             unitsSpent += units;
             return true;
         }
-        // Count the refused check as expensive, so that its result is cached and the ACL is not scanned again.
+        // Count a check that exceeded the work limit as expensive, so that its result is cached and the ACL is not
+        // scanned again.
         unitsSpent += ENTRY_ALLOWANCE_UNITS;
         if (!reported) {
             reported = true;

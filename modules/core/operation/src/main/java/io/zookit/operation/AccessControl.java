@@ -24,7 +24,7 @@ public final class AccessControl {
     /**
      * Creates an access checker.
      *
-     * @param schemes the configured schemes by name; they deny access if their plugin fails
+     * @param schemes the configured schemes by name; each denies access if its plugin fails
      * @param skip whether all checks pass, as set by {@code skipACL}
      */
     public AccessControl(Map<String, AuthScheme> schemes, boolean skip) {

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>creating sessions, so that an operator can always connect and delete data.
  * </ul>
  *
- * <p>Such a write is accepted if total usage is within the limit plus the reserves. It is also accepted if all objects
- * of its kind fit into their reserve, which matters when a server starts with data that already exceeds the limit.
+ * <p>Such a write is accepted if total usage is within the limit plus the reserves. The write is also accepted if all
+ * objects of its kind (znodes of those two types, or sessions) fit into the reserve for that kind, which matters when a
+ * server starts with data that already exceeds the limit.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -83,7 +84,10 @@ public final class DataLimit {
         return tree.heapBytes(layout) + (long) sessions * SESSION_BYTES;
     }
 
-    /** Returns the bytes left in the tightest budget, which may be negative, or {@link Long#MAX_VALUE} if there is no limit. */
+    /**
+     * Returns the bytes left in the budget with the least free space, which may be negative, or {@link Long#MAX_VALUE}
+     * if there is no limit.
+     */
     public long headroomBytes(DataTree tree, int sessions) {
         long headroom = Long.MAX_VALUE;
         for (Budget budget : budgets) {

@@ -19,9 +19,9 @@ import java.util.function.BiConsumer;
  * also maps the transaction's results back to the operations of the request.
  *
  * <p>A standard operation becomes one operation in the transaction. An extension's write may become several operations,
- * so a check of the root znode is appended to mark where they end. The client's server can therefore build the response
- * from the request and the logged transaction alone, and servers without the extension apply the transaction like any
- * other.
+ * so a check operation on the root znode is appended to mark the end of those operations. The server that the client is
+ * connected to can therefore build the response from the request and the logged transaction alone, and servers without
+ * the extension apply the transaction like any other.
  */
 final class ExpandedMulti {
 
@@ -80,7 +80,10 @@ final class ExpandedMulti {
         return new Txn.Multi(List.copyOf(parts));
     }
 
-    /** Returns, for each operation in a successful transaction, the operation of the request that produced it. */
+    /**
+     * Returns, for each operation in a successful transaction, the operation of the request that produced that
+     * operation.
+     */
     static List<RequestBody> origins(List<Part<?>> parts, Outcome outcome) {
         List<RequestBody> origins = new ArrayList<>();
         int index = 0;

@@ -50,8 +50,8 @@ public record RequestLimits(
 
     /**
      * Checks whether a client may restore a watch from an earlier connection. All watches that were within the limit on
-     * that connection must be accepted again, in any order. The last watch admitted there may have been a persistent
-     * one, which counts as two watches, so this check allows the limit to be exceeded by one.
+     * that connection must be accepted again, in any order. The last watch admitted on that connection may have been a
+     * persistent one, which counts as two watches, so this check allows the limit to be exceeded by one.
      */
     ErrorCode mayWatchAgain(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
         long has = watches.watchCount(caller);
@@ -115,8 +115,8 @@ public record RequestLimits(
 
     /**
      * Checks a change against the quota that covers a znode, and returns OK or the error code. Exceeding a soft limit
-     * only logs a warning, as does exceeding a hard limit that is not enforced. If both are set, only the hard limit is
-     * checked.
+     * only logs a warning, as does exceeding a hard limit that is not enforced. If both a soft and a hard limit are
+     * set, only the hard limit is checked.
      *
      * @param countAdded the number of znodes added, 0 or 1
      * @param bytesAdded the change in data size, which may be negative

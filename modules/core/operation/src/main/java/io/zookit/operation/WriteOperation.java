@@ -15,7 +15,7 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
      * Validates a request against the state after all transactions proposed so far, and returns its transaction. Runs
      * on the state thread and does not change the tree. The exception is a multi, which tentatively adds its operations
      * one by one to {@link PrepareContext#pending}. Those changes are kept if the next call on the pending tree adds
-     * the multi's transaction; any other access rolls them back.
+     * the multi's transaction; any other access rolls the changes back.
      *
      * @return the transaction; a {@link Txn.Rejected} if the request fails
      */
@@ -23,7 +23,7 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
 
     /**
      * Returns whether the request may increase the amount of data, in which case it is refused while disk space is low.
-     * Session closes, deletes and checks return false, because clients need them to free space.
+     * Session closes, deletes and checks return false, because clients need those requests to free space.
      */
     default boolean grows(R request) {
         return true;

@@ -34,6 +34,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Adapts the pipeline to the consensus of an ensemble. Passes transactions to the log ring and all other events to the
  * state thread. The consensus calls every method except {@link #close}, from one thread at a time.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     private final Storage storage;
@@ -130,9 +132,9 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     }
 
     /**
-     * Passes a role change to the state thread. When a role ends, waits until the state thread has ended it too. Every
-     * call that the state thread made to the consensus in the old role is then queued before any event that could start
-     * a new role. The caller may be the state thread itself, at the end of its cycle.
+     * Passes a role change to the state thread. When a role ends, waits until the state thread has ended the role too.
+     * Every call that the state thread made to the consensus in the old role is then queued before any event that could
+     * start a new role. The caller may be the state thread itself, at the end of its cycle.
      */
     @Override
     public void roleChanged(Role changed, long epoch) {
@@ -253,7 +255,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         });
     }
 
-    /** Queues a task for the state thread and announces it. */
+    /** Queues a task for the state thread and notifies that thread. */
     private void enqueue(Runnable task) {
         tasks.add(task);
         dispatch.announce(1);
@@ -295,7 +297,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         fatal.stop("the consensus", new ConsensusStoppedException(reason));
     }
 
-    /** Releases any thread that is waiting for the state thread, which runs no more cycles. */
+    /** Releases any thread that is waiting for the state thread. Called once the state thread runs no more cycles. */
     @Override
     public void close() {
         closed = true;

@@ -51,7 +51,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The request pipeline of a server. Recovers the state, builds the stages and the ring buffers between them, and runs
- * them. A standalone server, a leader and a follower all use this pipeline and differ in the consensus behind it.
+ * them. A standalone server, a leader and a follower all use this pipeline and differ in the consensus implementation
+ * that the pipeline calls.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class Pipeline implements AutoCloseable {
     private final PipelineParts parts;
@@ -111,7 +114,7 @@ public final class Pipeline implements AutoCloseable {
         this.tasks = new StateTaskQueue(executor::schedule);
         EnsembleConsensus ensemble = parts.consensus() instanceof EnsembleConsensus member ? member : null;
         this.role = new ServerRole(ensemble == null);
-        // An ensemble retains records for its learners, so each record needs its own array.
+        // An ensemble member retains log records for learners, so each record needs its own array.
         RecordRing records = new RecordRing(role.isStandalone() ? RecordRing.BYTES : 0);
         this.logQueue = new LogQueue(log, logWait, records, parts.workers()::pause);
 
@@ -245,7 +248,10 @@ public final class Pipeline implements AutoCloseable {
         parts.fatal().stop(where, cause);
     }
 
-    /** Releases a consensus thread that is waiting for the state thread, which runs no more cycles. */
+    /**
+     * Releases a consensus thread that is waiting for the state thread. Called once the state thread runs no more
+     * cycles.
+     */
     private void releaseConsensus() {
         if (replica instanceof EnsembleReplicaAdapter ensemble) {
             ensemble.close();

@@ -590,8 +590,9 @@ final class StagesBuilder {
     }
 
     /**
-     * Returns the task that expires sessions. It compares deadlines with the ingress watermark instead of the current
-     * time, so that no session expires while its latest request is still queued.
+     * Returns the task that expires sessions. The task compares deadlines with the ingress watermark, the time up to
+     * which all received requests have been consumed. It does not use the current time, so that no session expires
+     * while its latest request is still queued.
      */
     private TimedTask sessionExpiry(SessionLifecycle sessions) {
         return TimedTask.of(

@@ -125,7 +125,7 @@ final class DataDirectories {
      * older data.
      *
      * @param storage the selected storage, already open
-     * @throws DataDirectoryException if another storage has data, and the selected one has none or older data
+     * @throws DataDirectoryException if another storage has data, and the selected one has no data or older data
      */
     static void refuseForeignData(Config config, Storage storage, StorageComparison comparison) {
         boolean ownData =

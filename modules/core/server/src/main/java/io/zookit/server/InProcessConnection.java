@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * bytes are delivered in order, on the transport's thread.
  *
  * <p>For backpressure, an end that has too much unread input cannot deliver output until it reads that input. When one
- * end closes, the other end gets one chance to read the bytes already sent. Any bytes that it does not read are
- * dropped.
+ * end closes, the other end gets one chance to read the bytes already sent. Any bytes that the other end does not read
+ * are dropped.
  */
 final class InProcessConnection {
     private static final Logger LOG = LoggerFactory.getLogger(InProcessConnection.class);
@@ -32,7 +32,7 @@ final class InProcessConnection {
     private final Consumer<InProcessConnection> ended;
     private final End client;
     private final End server;
-    // Accessed only by the transport's thread, or by the closing thread after that one has ended.
+    // Accessed only by the transport's thread, or by the closing thread after the transport's thread has ended.
     private boolean gone;
 
     /**
@@ -94,7 +94,8 @@ final class InProcessConnection {
     private final class End implements Connection {
         private @Nullable ByteReceiver receiver;
         /**
-         * Bytes from the other end that the receiver has not consumed. Its monitor guards it and the next two fields.
+         * Bytes from the other end that the receiver has not consumed. The monitor of this deque guards the deque and
+         * the next two fields.
          */
         private final Deque<ByteBuffer> incoming = new ArrayDeque<>();
 

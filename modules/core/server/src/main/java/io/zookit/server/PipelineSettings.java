@@ -28,13 +28,19 @@ import java.util.stream.Stream;
 final class PipelineSettings {
     private static final int REQUESTS_MIN = 4;
     private static final int REQUESTS_MAX = 1 << 20;
-    /** The default free-space floor for a small tree: enough for a few snapshots and many thousands of deletions. */
+    /**
+     * The default minimum free disk space (the <em>floor</em>) for a small tree: enough for a few snapshots and many
+     * thousands of deletions.
+     */
     private static final long FREE_SPACE_BYTES_MIN = 16L << 20;
 
     /** By default, responses that clients have not read yet may use up to 1/4 of the heap. */
     private static final int UNREAD_HEAP_SHARE = 4;
 
-    /** By default, each queue of requests may use 1/64 of the heap. A write in flight is held both decoded and as a log record. */
+    /**
+     * By default, each queue of requests may use 1/64 of the heap. The share is small because a write in flight is held
+     * twice: decoded and as a log record.
+     */
     private static final int REQUEST_HEAP_SHARE = 64;
 
     /** Cached getChildren responses may use 1/64 of the heap. */
@@ -213,8 +219,8 @@ final class PipelineSettings {
 
     /**
      * Returns the connection rate limit. If weights are enabled, the configured token counts are multiplied by the
-     * weight of a new global session, and the weights of global and resumed sessions are raised to at least that of a
-     * local session.
+     * weight of a new global session, and the weights of global and resumed sessions are raised to at least the weight
+     * of a local session.
      */
     private static ConnectionRate connectionRate(Config config) {
         boolean weighted = config.flag("connection_throttle_weight_enabled");

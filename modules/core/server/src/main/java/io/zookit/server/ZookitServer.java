@@ -185,8 +185,8 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * Submits an empty task so that the transport creates its threads early. Creating them takes as long as recovering
-     * a small tree.
+     * Submits an empty task so that the transport creates its threads early. Creating those threads takes as long as
+     * recovering a small tree.
      */
     private static void open(Transport transport) {
         try {
@@ -320,7 +320,7 @@ public final class ZookitServer implements AutoCloseable {
 
     /**
      * Logs the plugin that caused a startup failure. Configuration errors are not logged here, because their message
-     * already names the cause and the caller receives it.
+     * already names the cause and the caller receives that message.
      */
     private void tellBlame(Throwable failure) {
         if (!(failure instanceof StartException)) {
@@ -329,7 +329,8 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * Returns the phrase that names the responsible plugin after "failed" in a log message, or empty if there is none.
+     * Returns a phrase that names the plugin responsible for a failure, or empty if no plugin is responsible. In a log
+     * message, the phrase follows the word "failed".
      */
     private Optional<String> blamed(Throwable failure) {
         Plugins made = plugins;
@@ -361,7 +362,8 @@ public final class ZookitServer implements AutoCloseable {
         try {
             closeRunning();
         } catch (RuntimeException | Error further) {
-            // A storage may rethrow its first failure, and an exception cannot suppress itself.
+            // A storage may rethrow its first failure, and an exception cannot be added to itself as a suppressed
+            // exception.
             if (further != cause) {
                 cause.addSuppressed(further);
             }

@@ -125,7 +125,10 @@ public final class Session<C> {
         return before;
     }
 
-    /** Returns a number that changes with every {@link #attach} and {@link #revoke}. Only a connection of this generation may act for the session. */
+    /**
+     * Returns a number that changes with every {@link #attach} and {@link #revoke}. Only a connection that was attached
+     * in the current generation may act for the session.
+     */
     public int generation() {
         return generation;
     }

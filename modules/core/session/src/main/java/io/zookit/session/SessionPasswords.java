@@ -1,9 +1,9 @@
 package io.zookit.session;
 
 /**
- * Generates and verifies session passwords. A client receives the password with its session and presents it to resume
- * the session on another connection. A password is 16 bytes derived from the session id, so every server of an ensemble
- * can verify it without storing it.
+ * Generates and verifies session passwords. A client receives the password with its session and presents the password
+ * to resume the session on another connection. A password is 16 bytes derived from the session id, so every server of
+ * an ensemble can verify a password without storing it.
  *
  * <p>Implementations are thread-safe.
  */

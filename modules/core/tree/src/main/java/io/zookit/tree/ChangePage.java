@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * A batch of recent tree changes, serialized into one byte array that is reused after the changes are evicted. This
  * avoids one object per change. Such objects would live for several seconds, and the garbage collector would spend much
- * of its time copying them under write load.
+ * of its time copying those objects under write load.
  */
 final class ChangePage {
     /** The header of a change: the zxid, the kind, an index into {@link #acls}, and the length of the path. */

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * can be sent to any number of clients. After a change, only the affected {@link ChildPage} is encoded again; the other
  * pages are copied from the previous list. The order of the names does not depend on the state of the cache.
  *
- * <p>Not thread-safe. A tree may be used with only one cache, because the pages record their place in it.
+ * <p>Not thread-safe. A tree may be used with only one cache, because each page records its position in the cached
+ * list.
  */
 public final class ChildListCache {
     /**

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One page of a {@code ChildTable}: the children whose hashes share a prefix. It is an open-addressing hash table that
- * stores the hashes in a parallel array, so a failed lookup or a move of entries does not have to read the znodes.
+ * stores the hashes in a parallel array, so a failed lookup does not have to read the znodes, and neither does moving
+ * entries.
  */
 final class ChildPage {
     /** The value of {@link #listIndex} for a page that is new or has changed. */

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The children of one znode, indexed by name with extendible hashing. The leading bits of a hash select a
  * {@link ChildPage}. A full page is split on one more bit, and only the small array of page references is ever copied
- * in full. A znode with a million children therefore never pauses the server to rehash, and it releases memory as its
- * children are deleted.
+ * in full. A znode with a million children therefore never pauses the server to rehash, and its table releases memory
+ * as its children are deleted.
  *
  * <p>Children may be added while a snapshot iterates over the pages in hash order. Splitting a page is safe during the
  * iteration, because the two halves cover the same hash range as the original. Merging pages could mix visited with
@@ -18,8 +18,8 @@ final class ChildTable {
     static final long END = 1L << NameHash.BITS;
 
     /**
-     * The maximum depth of a page. A page that fills up at this depth must hold names with colliding hashes, so it is
-     * enlarged instead of split.
+     * The maximum depth of a page, that is, the number of leading hash bits that select the page. A page that fills up
+     * at this depth must hold names with colliding hashes, so it is enlarged instead of split.
      */
     private static final int DEPTH_MAX = 22;
 
@@ -96,7 +96,7 @@ final class ChildTable {
 
     /**
      * Adds children in bulk. The hashes and the name lengths are passed in so that the znodes need not be read, which
-     * would cause a CPU cache miss for each of them.
+     * would cause a CPU cache miss for each znode.
      *
      * @param hashes the hashes of their names
      * @param totalNameBytes the total length of their names
@@ -166,7 +166,10 @@ final class ChildTable {
         }
     }
 
-    /** Tries to merge a page with its sibling and returns the number of released slots, or 0 if it did not. */
+    /**
+     * Tries to merge a page with its sibling and returns the number of released slots, or 0 if the pages were not
+     * merged.
+     */
     private int merge(int hash, ChildPage page) {
         int count = 1 << (depth - page.depth + 1);
         int first = firstOf(hash, page.depth - 1);

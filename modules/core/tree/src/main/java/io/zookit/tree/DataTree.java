@@ -107,8 +107,8 @@ public final class DataTree {
 
     /**
      * Returns the heap memory that this tree uses in a JVM with the given layout: znodes, names, data, ACLs, child
-     * tables and indexes. It includes the memory that closing the sessions of the ephemeral znodes needs, and that
-     * snapshot transfers need for ACLs. Takes constant time.
+     * tables and indexes. The result includes the temporary memory needed to close the sessions that own ephemeral
+     * znodes, and the ACL copies made during snapshot transfers. Takes constant time.
      */
     public long heapBytes(HeapLayout layout) {
         return znodes.heapBytes(layout);
@@ -194,8 +194,8 @@ public final class DataTree {
     }
 
     /**
-     * Stores the ensemble configuration in the config znode. This is not a transaction: each member does it with its
-     * own clock, and the znode is excluded from the digest.
+     * Stores the ensemble configuration in the config znode. This is not a transaction: each member stores the
+     * configuration locally, with timestamps from its own clock, and the znode is excluded from the digest.
      *
      * @param text the configuration text
      * @param configVersion the zxid at which the configuration was created
@@ -290,7 +290,8 @@ public final class DataTree {
             return replayCreate(header, create, existing, parent, parentLength);
         }
         Check.state(slash + 1 < path.length(), "a transaction creates a znode without a name: " + path);
-        // Never decrease the parent's cversion or pzxid: during a replay, they may already reflect a later create.
+        // Never decrease the parent's cversion or pzxid: during a replay, both values may already reflect a later
+        // create.
         moveChildFactsForward(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
         Znode node = znodes.add(parent, path, create.data(), create.acl(), statAtBirth(header, create), predicted);
         Outcome outcome = Outcome.done(create, path, node.stat());
@@ -348,8 +349,8 @@ public final class DataTree {
         if (parent == null) {
             return ErrorCode.NO_NODE;
         }
-        // Update pzxid even if the znode is gone: a fuzzy snapshot may hold the parent from before the deletion and its
-        // children from after it.
+        // Update pzxid even if the znode is gone: a fuzzy snapshot may hold the parent's state from before the deletion
+        // and the parent's child list from after the deletion.
         znodes.setChildFacts(parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
         Znode node = znodes.child(parent, path, slash + 1, path.length());
         if (node == null) {
@@ -388,7 +389,10 @@ public final class DataTree {
         return Outcome.done(setAcl, setAcl.path(), node.stat());
     }
 
-    /** Deletes the listed znodes, and then any that the session still owns, because old logs do not list them. */
+    /**
+     * Deletes the listed znodes, and then any ephemeral znodes that the session still owns, because closeSession
+     * transactions in old logs list no znodes.
+     */
     private Outcome closeSession(TxnHeader header, Txn.CloseSession close, TreeListener listener) {
         List<String> listed = close.paths();
         if (listed != null) {

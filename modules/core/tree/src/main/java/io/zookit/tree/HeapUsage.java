@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accumulates the heap usage of tree components, such as znodes, data arrays and ACLs. The sum can be evaluated for any
- * {@link HeapLayout}, so a leader can compute what its tree takes on a member with a different JVM. Adding a component
- * with a negative count subtracts its usage. Not thread-safe.
+ * {@link HeapLayout}, so a leader can compute how much heap its tree takes on a member with a different JVM. Adding a
+ * component with a negative count subtracts its usage. Not thread-safe.
  */
 final class HeapUsage {
     private static final int ARRAY_HEADER_BYTES = 16;
@@ -25,8 +25,8 @@ final class HeapUsage {
     private static final int LARGE_ARRAY_BYTES = 16 << 10;
 
     /**
-     * The number of copies counted for each distinct ACL. Besides the tree's own copy, sending, receiving or verifying
-     * a snapshot holds another one, and two such operations can run at a time.
+     * The number of copies counted for each distinct ACL. The tree holds one copy. Each operation that sends, receives
+     * or verifies a snapshot holds another copy, and two such operations can run at a time.
      */
     private static final int ACL_COPIES = 3;
 
@@ -44,7 +44,7 @@ final class HeapUsage {
         SESSION_INDEX(232, 368),
         /**
          * The predicted changes to an ephemeral znode and its parent when the owning session closes. A session close
-         * holds these predictions for all of the session's znodes at once.
+         * holds these predictions for all of the session's ephemeral znodes at once.
          */
         SESSION_CLOSE(384, 512),
         ACL(104, 128),

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The tree as it will be after all outstanding proposals have been applied. The leader validates each write request
  * against it.
  *
- * <p>Only the differences from the committed tree are stored. A transaction is added when it is proposed and dropped
- * once the tree has applied it, so without outstanding proposals this view equals the committed tree. Its predictions,
- * including the digest, match the result of applying the transactions exactly.
+ * <p>Only the differences from the committed tree are stored. A transaction is added when it is proposed, and is
+ * dropped once the committed tree has applied it, so without outstanding proposals this view equals the committed tree.
+ * The view's predictions, including the digest, match the result of applying the transactions exactly.
  *
  * <p>Not thread-safe; used only by the thread that owns the tree.
  */
@@ -34,8 +34,8 @@ public final class PendingTree {
     private final DataTree tree;
 
     /**
-     * Caches the last lookup, keyed by the identity of the path string, because validating a write and adding it look
-     * up the same path. Cleared on every change.
+     * Caches the last lookup, keyed by the identity of the path string, because the same path is looked up twice: to
+     * validate a write and then to add it. Cleared on every change.
      */
     private @Nullable String lastPath;
 
@@ -151,8 +151,8 @@ public final class PendingTree {
     }
 
     /**
-     * Returns the suffix for the next sequential child of a parent. This is the parent's cversion until that reaches
-     * its maximum; after that, {@code SequenceOverflow} chooses the number.
+     * Returns the suffix for the next sequential child of a parent. This is the parent's cversion until the cversion
+     * reaches its maximum; from then on, {@code SequenceOverflow} chooses the number.
      *
      * @param parentPath the path of the parent
      * @param parentNode the parent, as returned by {@link #findParent}
@@ -163,7 +163,10 @@ public final class PendingTree {
         return counter == Integer.MAX_VALUE ? overflow.next(parentPath, isTaken) : counter;
     }
 
-    /** Requests that the transactions after the one being prepared have at least this epoch. {@link #clear} drops the request. */
+    /**
+     * Requests that the transactions after the one being prepared have at least this epoch. {@link #clear} cancels this
+     * requirement.
+     */
     public void requireEpoch(long epoch) {
         requiredEpoch = Math.max(requiredEpoch, epoch);
     }
@@ -234,10 +237,10 @@ public final class PendingTree {
 
     /**
      * Marks the operations of a multi as tentative. The caller has added them one by one, to validate each against the
-     * preceding ones. Their changes are kept if the next call on this tree adds the multi itself; any other call first
-     * rolls them back.
+     * preceding ones. The operations' changes are kept if the next call on this tree adds the multi itself; any other
+     * call first rolls those changes back.
      *
-     * @param mark the mark taken before the first part was added
+     * @param mark the mark taken before the first operation was added
      */
     public void tried(int mark, Txn.Multi whole) {
         tried = whole;
@@ -382,8 +385,8 @@ public final class PendingTree {
     }
 
     /**
-     * Adds a transaction that is about to be proposed. Instead of a whole multi, its parts may be added one by one with
-     * the multi's header.
+     * Adds a transaction that is about to be proposed. Instead of a whole multi, the multi's operations may be added
+     * one by one with the multi's header.
      *
      * @throws IllegalStateException if the transaction deletes a znode that will have children
      */
@@ -411,8 +414,8 @@ public final class PendingTree {
     }
 
     /**
-     * Applies a transaction to the committed tree. It was either added here, in which case its predictions are reused,
-     * or proposed by another server.
+     * Applies a transaction to the committed tree. If the transaction was added to this view, its predicted changes are
+     * reused. Otherwise another server proposed it.
      *
      * @param listener is notified of each change
      * @return the result needed for the response

@@ -29,8 +29,8 @@ public sealed interface PendingZnode permits Znode, ChangedZnode {
     int version();
 
     /**
-     * Returns the stored count of child creations, which is also the next sequential suffix. Clients see a different
-     * cversion; see {@link Znode#stat}.
+     * Returns the stored count of child creations, which is also the suffix of the next sequential child. Clients see a
+     * different cversion; see {@link Znode#stat}.
      */
     int cversion();
 

@@ -142,7 +142,7 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
 
     /**
      * Returns the stored text form. If there are further values, an equals sign separates them from the count and bytes
-     * values, which are all that the oldest parsers understand.
+     * values, because the oldest parsers understand only those two values.
      */
     public String text() {
         StringBuilder text = new StringBuilder()

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the quota that covers a znode, and maintains each quota's usage in its {@code zookeeper_stats} znode.
  *
- * <p>A usage update is not a transaction. Every server makes it as a side effect of other transactions, without
- * changing the version or timestamps, and the digest excludes it. A quota exists as long as its
- * {@code zookeeper_limits} znode does. A znode counts toward the deepest quota on its path.
+ * <p>A usage update is not a transaction. Every server updates the usage as a side effect of other transactions,
+ * without changing the version or timestamps, and the tree digest excludes the stats znode. A quota exists as long as
+ * its {@code zookeeper_limits} znode does. A znode counts toward the deepest quota on its path.
  */
 final class Quotas {
     private static final String PREFIX = ZnodePath.QUOTA + "/";
@@ -24,7 +24,10 @@ final class Quotas {
 
     private final ZnodeStore znodes;
 
-    /** The znodes below {@link #PREFIX} that have a limits znode. Each mirrors the path that its quota applies to. */
+    /**
+     * The znodes below {@link #PREFIX} that have a limits znode. The path of each, without the prefix, is the path that
+     * its quota applies to.
+     */
     private final Set<Znode> mirrors = Collections.newSetFromMap(new IdentityHashMap<>());
 
     Quotas(ZnodeStore znodes) {

@@ -31,11 +31,11 @@ public final class RecentChanges {
      */
     public record Change(long zxid, Kind kind, String path, List<Acl> acl) {}
 
-    /** The zxids strictly between two consecutive transactions, which a change of epoch has skipped. */
+    /** The zxids that a change of epoch has skipped: those strictly between two consecutive transactions. */
     private record Gap(long after, long before) {
         /**
          * Returns whether a zxid was skipped. The zxid with counter 0 in the new epoch does not count as skipped: no
-         * transaction has it, but a new Apache ZooKeeper leader reports it as its last zxid.
+         * transaction has that zxid, but a new Apache ZooKeeper leader reports it as the last zxid.
          */
         boolean contains(long zxid) {
             return after < zxid && zxid < before && zxid != Zxid.of(Zxid.epoch(before), 0);
@@ -82,8 +82,8 @@ public final class RecentChanges {
     }
 
     /**
-     * Returns whether a zxid is certainly not part of this tree's history: it is newer than the last transaction, or was skipped. Zxids from
-     * before the last snapshot load cannot be checked.
+     * Returns whether a zxid is certainly not part of this tree's history: the zxid is newer than the last transaction,
+     * or a change of epoch skipped it. Zxids from before the last snapshot load cannot be checked.
      */
     public boolean isForeign(long zxid) {
         return zxid > Math.max(lastZxid, knownAfter) || gaps.stream().anyMatch(gap -> gap.contains(zxid));

@@ -9,24 +9,25 @@ import java.util.Objects;
 
 /**
  * Takes a consistent snapshot of the tree in small steps, while transactions continue to be applied between the steps.
- * Before a znode is changed or deleted, its old state is copied to the snapshot (captured), after any ancestors that
- * have not been captured yet. Znodes created after the start of the walk are skipped.
+ * Before a znode is changed or deleted, its old state is <em>captured</em>, that is, copied to the snapshot. Any of its
+ * ancestors that have not been captured yet are captured first. Znodes created after the start of the walk are skipped.
  *
- * <p>The walk visits the children of a znode in batches. For each level of the tree, a stack holds the non-leaf znodes
- * in the current batch. A mark on each znode records the walk's progress. Paths are {@link LinkedPath}s, so neither a
- * stack entry nor a captured znode takes more memory for a longer path. Not thread-safe; used only by the thread that
- * owns the tree.
+ * <p>The walk visits the children of a znode (a <em>directory</em>) in batches, one {@link ChildPage} at a time. For
+ * each level of the tree, a stack holds the non-leaf znodes in the current batch. A mark on each znode records the
+ * walk's progress. Paths are {@link LinkedPath}s, so neither a stack entry nor a captured znode takes more memory for a
+ * longer path. Not thread-safe; used only by the thread that owns the tree.
  */
 public final class SnapshotWalk {
     /**
-     * The number of extra visits that a step makes for each znode created since the last step. A new znode costs one
-     * visit to skip it, and a fraction of a visit for an additional page.
+     * The number of extra visits that a step makes for each znode created since the last step. Skipping a new znode
+     * costs one visit, and the additional pages that new znodes cause cost a fraction of a visit per znode.
      */
     private static final int VISITS_PER_CREATION = 2;
 
     /**
      * The maximum depth of the ancestors whose linked paths are rebuilt each time a znode is captured ahead of the
-     * walk. The paths of deeper ancestors are cached in {@link #sharedPaths}.
+     * walk, that is, because it changes before the walk reaches it. The paths of deeper ancestors are cached in
+     * {@link #sharedPaths}.
      */
     private static final int UNSHARED_DEPTH_MAX = 8;
 
@@ -44,7 +45,10 @@ public final class SnapshotWalk {
     /** The mark of a znode that has been captured, although its children may not have been. */
     private final int captured;
 
-    /** The mark of a captured znode whose children are queued or visited, and of a znode created during the walk. */
+    /**
+     * The mark of a captured znode whose children are queued or visited, and also the mark of a znode created during
+     * the walk.
+     */
     private final int entered;
 
     private final Deque<Directory> stack = new ArrayDeque<>();
@@ -183,7 +187,8 @@ public final class SnapshotWalk {
     }
 
     /**
-     * Captures a znode and its ancestors before it changes. The ancestors of a captured znode are always captured.
+     * Captures a znode that is about to change, together with its ancestors. The ancestors of a captured znode are
+     * always captured.
      *
      * @param path a string whose first {@code length} characters are the znode's path
      */

@@ -84,8 +84,8 @@ public final class TreeLoader {
             if (above == null || slash + 1 == path.length()) {
                 throw broken(path, stat, "comes without its parent");
             }
-            // Defer only znodes with a cversion of 0. They never had children, so they are unlikely to be looked up as
-            // a parent before they are linked.
+            // Defer only znodes with a cversion of 0. Such znodes never had children, so they are unlikely to be looked
+            // up as a parent before they are added to their own parent.
             if (stat.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
                 Znode child = znodes.addUnlinked(path, slash + 1, data, acl, stat, null);
                 defer(above, child, znodes.nameHash(path, slash + 1));

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the transactions that make the non-ephemeral znodes of a tree equal to those of a target tree, for a
- * restore. It covers data, ACLs, versions and sequence counters; zxids and timestamps are those of the new
+ * restore. The replacement covers data, ACLs, versions and sequence counters; zxids and timestamps are those of the new
  * transactions. Znodes that already match produce no transactions, so a second pass reveals whether clients wrote
  * during the first.
  *
- * <p>Ephemeral znodes belong to sessions and are not restored. Those in the target tree are skipped, and existing ones
- * are kept unless they are in the way of a restored znode or below a deleted one. The ensemble configuration is left
- * unchanged, and so is quota usage, which the tree maintains itself.
+ * <p>Ephemeral znodes belong to sessions and are not restored. Ephemeral znodes in the target tree are skipped.
+ * Existing ephemeral znodes are kept unless they conflict with a restored znode or are below a deleted znode. The
+ * ensemble configuration is left unchanged, and so is quota usage, which the tree maintains itself.
  *
  * <p>Performs no I/O. Not thread-safe; used only by the thread that owns the tree being changed.
  */
@@ -98,8 +98,8 @@ public final class TreeReplacement {
     }
 
     /**
-     * Returns whether a transaction is still applicable. Clients may have written since it was computed; the next pass
-     * handles their changes.
+     * Returns whether a transaction is still applicable. Clients may have written since the transaction was computed;
+     * the next pass handles those writes.
      */
     private static boolean isPossible(Txn txn, PendingTree pending) {
         if (txn instanceof Txn.Create create) {
@@ -239,7 +239,8 @@ public final class TreeReplacement {
             steps.push(new Step(Kind.REMOVE_EMPTY, linked));
             forEachChild(now.find(path), linked, child -> steps.push(new Step(Kind.REMOVE, child)));
         }
-        // Otherwise a client has just created another child, and the next pass deletes the znode.
+        // If the znode still has children after it was emptied, a client has just created another child. The next pass
+        // then deletes the znode.
     }
 
     private void count(String path, PendingTree pending) {

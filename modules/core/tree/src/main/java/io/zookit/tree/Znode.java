@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * is applied.
  *
  * <p>The layout is optimized for millions of znodes: 72 bytes per object (with compressed references), plus one array
- * for both name and data. Only large data has a separate array, namely the one it arrived in, so it is never copied. A
- * znode stores neither its parent nor its full path; the caller that looked it up has both.
+ * for both name and data. Only large data has a separate array, namely the array in which the data arrived, so large
+ * data is never copied. A znode stores neither its parent nor its full path; the caller that looked up the znode has
+ * both.
  */
 public final class Znode implements PendingZnode {
     private static final byte[] NO_BYTES = new byte[0];
@@ -40,7 +41,7 @@ public final class Znode implements PendingZnode {
     private long mtime;
     private int version;
 
-    /** Its contribution to the tree digest (see {@link NodeDigest}); 0 if it is excluded from the digest. */
+    /** The znode's contribution to the tree digest (see {@link NodeDigest}); 0 if it is excluded from the digest. */
     int digest;
 
     /**
@@ -50,9 +51,10 @@ public final class Znode implements PendingZnode {
     private int marks;
 
     /**
-     * The length of the name as a varint (seven bits per byte, low bits first, high bit set on all bytes but the last),
-     * the name, and the data unless it has its own array. New data is written in place if it fits, because in a large
-     * tree a new array per change would survive the next garbage collection and be copied while clients wait.
+     * Holds the length of the name, then the name, then the data (unless the data has its own array). The length is a
+     * varint: seven bits per byte, low bits first, and the high bit set on all bytes but the last. New data is written
+     * in place if it fits, because in a large tree a new array per change would survive the next garbage collection and
+     * be copied by the collector while clients wait.
      */
     private byte[] content;
 

@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the znodes together with their counters and indexes. Every change to the tree consists of the primitive edits
- * in this class. Each edit first lets a running snapshot walk capture the old state, and then updates the digest, the
- * counters and the indexes. The caller decides which edits a transaction requires.
+ * in this class. Each edit first lets a running {@link SnapshotWalk} capture the old state, and then updates the
+ * digest, the counters and the indexes. The caller decides which edits a transaction requires.
  */
 final class ZnodeStore {
-    /** Walks are numbered from 1 to this value, so that a znode's mark fits into five bits. */
+    /**
+     * Snapshot walks are numbered from 1 to this value. A walk records its progress in a mark on each znode; the mark
+     * is derived from the walk's number and must fit into five bits.
+     */
     static final int WALK_NUMBERS = 15;
 
     final OwnerIndex owners;
@@ -39,8 +42,8 @@ final class ZnodeStore {
     private @Nullable Znode root;
     private @Nullable SnapshotWalk walk;
     /**
-     * Caches the last directory looked up, because consecutive requests often share it. Its path is stored as a prefix
-     * of a longer string. Cleared whenever a znode is removed.
+     * Caches the last parent znode (directory) looked up, because consecutive requests often have the same parent. The
+     * parent's path is stored as a prefix of a longer string. Cleared whenever a znode is removed.
      */
     private @Nullable Znode lastDirectory;
 
@@ -303,7 +306,10 @@ final class ZnodeStore {
         return Objects.requireNonNull(parent.children(), "children").addAll(children, hashes, nameBytes, usage);
     }
 
-    /** Removes a znode and its descendants. It can have descendants only during a replay onto a newer tree. */
+    /**
+     * Removes a znode and its descendants. The znode can have descendants only when a transaction is replayed onto a
+     * tree that already contains later changes.
+     */
     void remove(Znode parent, String path, Znode node) {
         forget(node, path);
         forEachBelow(node, path, this::forget);
@@ -353,7 +359,9 @@ final class ZnodeStore {
         replaceData(node, path, data, node.mzxid(), node.mtime(), node.version());
     }
 
-    /** Replaces the data without updating the digest. Znodes that the server writes itself are excluded from it. */
+    /**
+     * Replaces the data without updating the digest. Znodes that the server writes itself are excluded from the digest.
+     */
     void replaceData(Znode node, String path, byte @Nullable [] data, long zxid, long timeMillis, int version) {
         beforeChange(node, path, path.length());
         dataBytes -= node.dataBytes();

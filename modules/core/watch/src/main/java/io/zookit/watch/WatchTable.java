@@ -113,7 +113,7 @@ public final class WatchTable<W> {
         return true;
     }
 
-    /** Updates the counts and the watcher's entry after one of its modes was removed from a path. */
+    /** Updates the counts and the watcher's entry after one of the watcher's watch modes was removed from a path. */
     private void removed(WatchedPath<W> watched, WatcherEntry<W> known, WatchMode mode) {
         count(known, -watched.tablesOnlyBy(mode, known));
         bytes -= WatchBytes.WATCH;
@@ -139,7 +139,10 @@ public final class WatchTable<W> {
         watchCount += change;
     }
 
-    /** Removes all watches of a watcher, as when its connection closes. Takes time proportional to their number. */
+    /**
+     * Removes all watches of a watcher, as when its connection closes. Takes time proportional to the number of those
+     * watches.
+     */
     public void removeAll(W watcher) {
         WatcherEntry<W> known = watchers.remove(watcher);
         if (known == null) {
@@ -303,7 +306,10 @@ public final class WatchTable<W> {
         return new Cost(added, added);
     }
 
-    /** Returns the number of watches on a path, in constant time. A watcher counts once for each of its modes. */
+    /**
+     * Returns the number of watches on a path, in constant time. A watcher counts once for each watch mode that it has
+     * on the path.
+     */
     public int watchesAt(String path) {
         WatchedPath<W> watched = paths.find(path);
         int count = 0;

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the plugins in a plugin source while running as little plugin code as possible. The module descriptors in a
- * plugin directory give the kinds of plugin that it contains, and the directory name {@code <kind>-<id>} suggests the
- * id. The id can be confirmed only by running the plugin's provider class. Providers are run from the following
- * directories:
+ * plugin directory give the kinds of plugin that the directory contains, and the directory name {@code <kind>-<id>}
+ * suggests the id. The id can be confirmed only by running the plugin's provider class. Providers are run from the
+ * following directories:
  *
  * <ol>
  *   <li>those named after a selected plugin, which in a normal installation are the only ones loaded;
  *   <li>those whose name does not follow the convention, because they could contain a duplicate of a selected plugin;
- *   <li>those that contain the provider module of a loaded directory, because they are copies of it;
+ *   <li>those that contain the provider module of a loaded directory, because they are copies of that directory;
  *   <li>those with a provider that could have a selected id (see {@link ClassConstants}), regardless of their name;
  *   <li>all others of a kind, if a selected plugin of that kind was not found. The missing plugin may be in a misnamed
  *       directory. If it is not, the error message needs the list of installed plugins.
@@ -199,7 +199,8 @@ public final class Discovery {
 
     /**
      * Returns whether a tool can skip a directory. A tool needs only a storage plugin. Other plugins may fail to load
-     * in a tool, because they bundle libraries, such as TLS, that the tool already has in its own layer.
+     * in a tool, because they bundle libraries, such as the TLS library, that the tool already has in its own module
+     * layer.
      */
     private boolean isIrrelevantToTool(PluginDirectory directory) {
         if (directory.kinds().isEmpty() || directory.kinds().contains(PluginKind.STORAGE) || wanted.isEmpty()) {

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 
 /**
  * One plugin directory, as described by the module descriptors of its jars. Reading the descriptors runs no plugin
- * code. Defects are recorded rather than reported, because they are errors only if the plugin is selected.
+ * code. Defects are recorded rather than reported, because a defect is an error only if the plugin is selected.
  */
 public final class PluginDirectory {
     private final Path path;
@@ -161,8 +161,8 @@ public final class PluginDirectory {
     }
 
     /**
-     * Rejects a directory with two plugins. Building into a directory that holds an earlier build can leave both, and
-     * the stale one might be selected.
+     * Rejects a directory with two plugins. Building into a directory that holds an earlier build can leave both the
+     * old and the new plugin, and the old plugin might be selected.
      */
     private void checkProviders() {
         List<ModuleReference> providers = providerModules;

@@ -3,6 +3,9 @@ package io.zookit.monitoring.metrics;
 /**
  * A snapshot of a {@link Summary}. Immutable; the array is never modified.
  *
+ * <p>The <em>recording unit</em> is the unit in which values are added, and the <em>reporting unit</em> is the unit in
+ * which they are published.
+ *
  * @param count the number of values
  * @param sum the sum, in the recording unit
  * @param min the minimum, in the recording unit; 0 if there are no values

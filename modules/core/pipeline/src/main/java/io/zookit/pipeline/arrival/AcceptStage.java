@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ACCEPT stage. Accepts connections within the connection limits, and reports closed connections to the state
  * thread. Runs on transport threads.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class AcceptStage implements ConnectionHandler {
     private final DecodeStage decode;

@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The AUTHENTICATE stage. Passes a client's credentials to a scheme and publishes the result to the request ring. The
- * scheme runs on its own threads ({@link AuthExecutor}) because it may call external systems. Any failure denies the
- * client.
+ * The AUTHENTICATE stage. Passes a client's credentials to an authentication scheme and publishes the result to the
+ * request ring, the queue that the state thread reads. The scheme runs on its own threads ({@link AuthExecutor})
+ * because it may call external systems. Any failure denies the client.
  *
  * <p>A connection is not read while its credentials are being verified. A client therefore has at most one attempt at a
  * time, and the steps of an exchange run in order.
@@ -57,7 +57,7 @@ public final class AuthenticateStage implements AutoCloseable {
     private final int timeoutMillis;
     private final AuthLog log;
     private final Map<String, AuthExecutor> executors = new HashMap<>();
-    /** The pool that denies clients that name an unknown scheme. */
+    /** The thread pool that handles credentials for an unknown scheme, which are always denied. */
     private final AuthExecutor unknown;
     /** The pending attempts, oldest first. Each connection has at most one. */
     private final ConcurrentSkipListMap<Long, Attempt> attempts = new ConcurrentSkipListMap<>();
@@ -146,7 +146,10 @@ public final class AuthenticateStage implements AutoCloseable {
             this.authExecutor = executors.getOrDefault(packet.scheme(), unknown);
         }
 
-        /** Removes the attempt from the pending ones, and returns whether the caller is the first to decide it. */
+        /**
+         * Removes the attempt from the pending ones, and returns whether the caller is the first to decide the
+         * attempt's result.
+         */
         boolean decide() {
             attempts.remove(number);
             return decided.compareAndSet(false, true);
@@ -271,7 +274,7 @@ public final class AuthenticateStage implements AutoCloseable {
     /**
      * Denies and interrupts the attempts that have timed out. If no thread has started an attempt yet, its connection
      * is closed without a denial. Client libraries then reconnect and keep their session, whereas a denial would make
-     * them end it. Call only on the state thread.
+     * them end the session. Call only on the state thread.
      */
     public void denyTimedOut(long nowMillis, ReplyStage replies) {
         Map.Entry<Long, Attempt> oldest;

@@ -23,8 +23,8 @@ public final class ClientPort implements AutoCloseable {
      */
     private static final long RETRY_MILLIS = 5_000;
     /**
-     * The maximum retry delay when the new address differs only in its host. Such retries back off because the
-     * transport may have to release the current port during each attempt.
+     * The maximum retry delay when the new address differs from the current address only in its host. Such retries back
+     * off because the transport may have to release the current port during each attempt.
      */
     private static final long SAME_PORT_RETRY_MILLIS_MAX = 60_000;
 
@@ -121,7 +121,7 @@ public final class ClientPort implements AutoCloseable {
         try {
             mover = workers.begin("client-port", this::move);
         } catch (OutOfMemoryError noThread) {
-            // The caller is the consensus, which must keep running.
+            // Log the error instead of throwing it, because the caller is the consensus, which must keep running.
             LOG.error(
                     "Cannot listen for clients on {}: unable to create a thread. The server retries at the"
                             + " next membership change or restart",
@@ -189,8 +189,8 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
-     * Returns whether an address has the same port as the TLS-only listener. A server line may name that port, but it
-     * must never be opened for plaintext.
+     * Returns whether an address has the same port as the TLS-only listener. A server line may name that port, but the
+     * port must never be opened for plaintext.
      */
     private static boolean hasPortOf(Optional<InetSocketAddress> secure, InetSocketAddress address) {
         return secure.filter(listener -> listener.getPort() == address.getPort())

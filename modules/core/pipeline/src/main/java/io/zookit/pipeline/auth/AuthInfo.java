@@ -40,7 +40,8 @@ public final class AuthInfo {
     /**
      * Creates an instance without authenticated identities.
      *
-     * @param initial the identities that the client has had since it connected, including those granted for them
+     * @param initial the identities that the client has had since it connected, including the identities that plugins
+     *     have granted on their basis
      */
     public AuthInfo(List<Id> initial, List<IdentityGrant> grants) {
         this.initial = initial;

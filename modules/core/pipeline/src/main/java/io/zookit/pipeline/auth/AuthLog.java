@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs authentication denials and plugin failures. Clients can trigger these messages at will, so each kind is limited
- * to a number of lines per minute, and the next line reports how many were suppressed. Thread-safe.
+ * to a number of lines per minute, and the next line reports how many lines were suppressed. Thread-safe.
  *
  * <p>An exception is logged with its class and code location but without its message. Plugins often include the input
  * they were parsing in a message, and that input is often a secret.
@@ -25,7 +25,7 @@ public final class AuthLog {
 
     private final ServerClock clock;
     private final Consumer<String> lines;
-    /** The rate limit for each kind of message. The number of schemes and their methods bounds the size. */
+    /** The rate limit for each kind of message. The number of schemes and their methods bounds the size of this map. */
     private final Map<String, Budget> budgets = new ConcurrentHashMap<>();
 
     /** Creates an instance that writes warnings to the server log. */

@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pipeline's state for one client connection.
  *
- * <p>Each group of fields belongs to the thread named in its comment: the connection's transport thread for DECODE, the
- * state thread, or a scheme's thread for AUTHENTICATE. Other threads may also read the volatile fields. As an
- * exception, the state thread may change the connection's phase during {@link Phase#CONNECTING}, because the transport
- * thread does not read from the connection in that phase.
+ * <p>Each group of fields belongs to the thread named in its comment: the connection's transport thread (the DECODE
+ * stage), the state thread, or an authentication scheme's thread (the AUTHENTICATE stage). Other threads may also read
+ * the volatile fields. As an exception, the state thread may change the connection's phase during
+ * {@link Phase#CONNECTING}, because the transport thread does not read from the connection in that phase.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work. A <em>lease</em> is the period in which
+ * the server may respond to the client because the session cannot be about to expire (see {@code SessionLeases}). A
+ * <em>term</em> is the period between two changes of the server's role.
  */
 public final class ClientConnection implements Caller, CommandClient {
     /** The protocol phase, which determines what DECODE reads next. */
@@ -45,8 +49,9 @@ public final class ClientConnection implements Caller, CommandClient {
     private volatile boolean closed;
 
     /**
-     * Whether the client uses the extended form of multiRead. The state thread sets this before it sends the
-     * extension's announcement, which the client must receive before using that form. Read by the transport thread.
+     * Whether the client uses the extended form of multiRead. The state thread sets this field before it announces the
+     * extension to the client, and the client uses that form only after the announcement. The transport thread reads
+     * this field.
      */
     private volatile boolean extendedMultiRead;
 
@@ -189,7 +194,10 @@ public final class ClientConnection implements Caller, CommandClient {
         return session != null && session.generation() == generation;
     }
 
-    /** Returns whether the session's lease covers a request that was received at this time, so that the server may respond to it. */
+    /**
+     * Returns whether the session's lease covers a request that was received at the given time, so that the server may
+     * respond to that request.
+     */
     public boolean hasLeaseAt(long receivedNanos) {
         return receivedNanos <= leaseEndNanos;
     }
@@ -395,7 +403,10 @@ public final class ClientConnection implements Caller, CommandClient {
         abandoned = true;
     }
 
-    /** Returns the writes that the leader has not yet decided, in order. They are also in {@link #waiting}. */
+    /**
+     * Returns the forwarded writes whose transaction has not yet arrived from the leader, in order. They are also in
+     * {@link #waiting}.
+     */
     public ArrayDeque<InFlight> forwardedWrites() {
         if (forwardedWrites == null) {
             forwardedWrites = new ArrayDeque<>();
@@ -403,7 +414,7 @@ public final class ClientConnection implements Caller, CommandClient {
         return forwardedWrites;
     }
 
-    /** Discards the undecided writes because the client no longer waits for them, and returns their number. */
+    /** Discards the {@link #forwardedWrites} because the client no longer waits for them, and returns their number. */
     public int clearForwardedWrites() {
         int count = forwardedWrites == null ? 0 : forwardedWrites.size();
         forwardedWrites = null;

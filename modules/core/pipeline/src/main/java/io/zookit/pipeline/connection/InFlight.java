@@ -9,11 +9,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a request that has no response yet. It also tracks a proposed transaction that has no waiting client on this
- * server.
+ * Tracks a request that has no response yet. An instance can also track a proposed transaction that has no waiting
+ * client on this server.
  *
- * <p>A request is kept in its connection's queue, so that responses are sent in request order. It is ready when it is
- * at the head of the queue and all transactions up to {@link #readyZxid} have been applied.
+ * <p>A request is kept in its connection's queue, so that responses are sent in request order. The request is ready for
+ * its response when it is at the head of the queue and all transactions up to {@link #readyZxid} have been applied.
+ *
+ * <p>A <em>barrier</em> is an entry without a request. It only delays the responses to later entries in the queue.
  */
 public final class InFlight {
     /** The {@code readyZxid} of an entry that is ready as soon as it reaches the head of the queue. */
@@ -88,7 +90,10 @@ public final class InFlight {
         readyZxid = AT_FRONT;
     }
 
-    /** Resets this entry to undecided, because its transaction was discarded before any server logged it. */
+    /**
+     * Makes this entry wait for the leader's response again, because its transaction was discarded before any server
+     * logged it.
+     */
     public void markUndecided() {
         header = null;
         txn = null;

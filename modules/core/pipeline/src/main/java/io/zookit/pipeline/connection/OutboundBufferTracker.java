@@ -20,18 +20,23 @@ import org.jspecify.annotations.Nullable;
  * the transport without copying, so data that is sent to several clients is counted only once. Small responses to
  * clients that keep up are not tracked.
  *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ *
  * <p>Not thread-safe; used only by the state thread, except for {@link #markDrained}.
  */
 public final class OutboundBufferTracker {
-    /** The amount of unread output, or the response size, above which a client is tracked. */
+    /** A client is tracked once its unread output, or a single response to it, exceeds this size. */
     public static final int LARGE_BYTES = 32 << 10;
     /**
-     * The amount of unread output at which a client's requests are deferred. Below it, transports keep reading from the
-     * client.
+     * The amount of unread output at which a client's requests are deferred. Below this amount, transports keep reading
+     * from the client.
      */
     public static final int WINDOW_BYTES = 192 << 10;
 
-    /** The bytes that large responses may copy per cycle, so that small responses do not wait for hundreds of them. */
+    /**
+     * The bytes that large responses may copy per cycle, so that small responses do not wait for hundreds of large
+     * ones.
+     */
     private static final int CYCLE_BYTES_MAX = 1 << 20;
 
     /**
@@ -171,7 +176,7 @@ public final class OutboundBufferTracker {
         }
     }
 
-    /** Reserves memory for a future response that cannot be deferred when it becomes due. */
+    /** Reserves memory for a future response, because that response cannot be deferred once it is due. */
     public void reserve(ClientConnection connection, long answerBytes) {
         if (!connection.isClosed()) {
             begin(connection).promisedBytes += answerBytes;

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The REPLY stage. Buffers the responses and watch events of each connection in one stream, and passes the buffer to
  * the transport once, at the end of the cycle. It flushes earlier when many connections have output, to bound memory.
  *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class ReplyStage {
@@ -35,7 +37,10 @@ public final class ReplyStage {
     private final ArrayDeque<JuteWriter> writers = new ArrayDeque<>();
     private long keptBytes;
     private final EventFrame eventFrame = new EventFrame();
-    /** Watch events triggered while a response is being written. They are inserted before that response. */
+    /**
+     * Watch events triggered while a response is being written. They are inserted into the output ahead of that
+     * response.
+     */
     private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES);
 
     private @Nullable ClientConnection replying;

@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  * Handles the requests that learners send to the leader: turns each forwarded write into a transaction, restarts
  * session timeouts, and tracks which server owns each session.
  *
+ * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
+ * A <em>link</em> is the connection from one learner to this leader. A <em>move</em> transfers a session to the server
+ * that its client has reconnected to (see {@code SessionMoves}).
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class LeaderRequestHandler {
@@ -69,9 +73,9 @@ public final class LeaderRequestHandler {
     private final Map<Long, Long> owners = new HashMap<>();
 
     /**
-     * The sessions whose creation is proposed but not yet applied here: those of learners' clients, and upgraded local
-     * sessions of this server. A learner may apply the creation before this server does, so the session's client may
-     * already be sending writes.
+     * The sessions whose creation is proposed but not yet applied here: sessions of learners' clients, and upgraded
+     * local sessions of this server. A learner may apply the creation before this server does, so the session's client
+     * may already be sending writes.
      */
     private final SessionTable<ClientConnection> opening = new SessionTable<>();
 
@@ -115,8 +119,8 @@ public final class LeaderRequestHandler {
 
     /**
      * An accepted revalidation whose response waits until {@code afterZxid} is applied. An observer receives a write
-     * only when it is committed, and matches it to a request by xid. Clients may restart their xids on each connection,
-     * so the writes of the previous connection must reach the learner before the session resumes.
+     * only when it is committed, and matches the write to a request by xid. Clients may restart their xids on each
+     * connection, so the writes of the previous connection must reach the learner before the session resumes.
      */
     private record AcceptedRevalidation(long learner, long sessionId, long afterZxid) {}
 
@@ -217,8 +221,8 @@ public final class LeaderRequestHandler {
     }
 
     /**
-     * Handles an applied session creation. If the session's close was proposed in the meantime, marks the new session
-     * as closing.
+     * Handles an applied session creation. If the session's close was proposed in the meantime, marks the newly created
+     * session as closing.
      */
     public void opened(Session<ClientConnection> session) {
         Session<ClientConnection> proposed = opening.remove(session.id());
@@ -241,7 +245,7 @@ public final class LeaderRequestHandler {
         }
     }
 
-    /** Returns the ids of the sessions that are unknown or closing. */
+    /** Restarts the timeouts of the given sessions, and returns the ids of those that are unknown or closing. */
     private List<Long> restartTimeouts(List<TouchedSession> sessions) {
         List<Long> refused = new ArrayList<>();
         for (TouchedSession touched : sessions) {
@@ -284,7 +288,9 @@ public final class LeaderRequestHandler {
         return true;
     }
 
-    /** Returns whether the latest move of a session that this leader has proposed was to one of its own clients. */
+    /**
+     * Returns whether this leader's most recently proposed move of a session was to a client connected to this leader.
+     */
     public boolean ownsLocally(long sessionId) {
         Long owner = owners.get(sessionId);
         return owner != null && owner == HERE;
@@ -296,8 +302,8 @@ public final class LeaderRequestHandler {
     }
 
     /**
-     * Moves a session to a learner by ZooKeeper's REVALIDATE exchange. The move stays in order with the learner's earlier requests, and the
-     * response waits until everything proposed before it has been applied.
+     * Moves a session to a learner by ZooKeeper's REVALIDATE exchange. The move stays in order with the learner's
+     * earlier requests, and the response waits until everything proposed earlier than the move has been applied.
      */
     public void revalidate(long learner, long sessionId, int timeoutMillis) {
         if (role.leads()) {

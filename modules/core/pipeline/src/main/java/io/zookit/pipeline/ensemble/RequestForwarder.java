@@ -30,13 +30,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests from a learner to its leader and matches each result to its request. A write is forwarded unchanged
- * and returns as a transaction. A sync completes when all earlier transactions have been applied here. A session
- * resumes when the leader has confirmed it.
+ * and comes back from the leader as a transaction. A sync completes when all earlier transactions have been applied
+ * here. A session resumes when the leader has confirmed that the session is still valid.
+ *
+ * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
+ * A <em>move</em> is a transaction that transfers a session to a new connection (see {@code SessionMoves}). A forwarded
+ * write is <em>orphaned</em> if its connection closes before its transaction arrives.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class RequestForwarder {
-    /** Without leases, the activity of a session is reported at most once in this many milliseconds. */
+    /**
+     * If the leader does not renew session leases (see {@code SessionLeases}), the activity of a session is reported at
+     * most once in this many milliseconds.
+     */
     private static final int TOUCH_INTERVAL_MILLIS = 50;
 
     /** The body of a sync request for the root. */
@@ -157,7 +164,7 @@ public final class RequestForwarder {
 
     /**
      * Handles an applied session move. Discards the writes that the session's earlier connections forwarded, because
-     * they can no longer be executed. Call after disconnecting those connections.
+     * those writes can no longer be executed. Call after disconnecting those connections.
      */
     public void moveApplied(TxnHeader move) {
         loggedMoves.remove(move.sessionId(), move.zxid());
@@ -169,7 +176,7 @@ public final class RequestForwarder {
         return request != null && request.xid() == header.cxid();
     }
 
-    /** Releases the credits of a closed connection's forwarded writes, and keeps tracking them without a client. */
+    /** Releases the credits of a closed connection's forwarded writes, and keeps tracking those writes as orphaned. */
     public void disconnected(ClientConnection connection) {
         orphans.add(connection);
         proposals.addForwarded(-connection.clearForwardedWrites());
@@ -189,7 +196,10 @@ public final class RequestForwarder {
         }
     }
 
-    /** Delays the responses of a new connection until the writes that earlier connections of its session have forwarded are applied here. */
+    /**
+     * Delays the responses of a new connection until this server has applied the writes forwarded by the session's
+     * earlier connections.
+     */
     public void awaitForwardedWrites(ClientConnection connection) {
         if (role.forwards() && orphans.has(connection.sessionId())) {
             InFlight barrier = InFlight.barrier(connection);
@@ -288,8 +298,8 @@ public final class RequestForwarder {
     }
 
     /**
-     * Stops tracking the writes of closed connections and releases their resources, because the leader may never send
-     * back their transactions.
+     * Stops tracking the orphaned writes and releases their resources, because the leader may never send back their
+     * transactions.
      */
     public void clearOrphans() {
         // Also drop stale move entries. A move that was truncated from the log is never applied, so its entry would

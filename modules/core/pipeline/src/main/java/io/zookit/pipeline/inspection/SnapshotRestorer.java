@@ -21,9 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the data of a standalone server, or of the ensemble that this server leads, with that of a snapshot. The
+ * Replaces the data of a standalone server, or of the ensemble that this server leads, with the data of a snapshot. The
  * changes are made through ordinary transactions, so they reach every member and are as crash-safe as other writes. The
  * calling thread drives the restore, and the state thread does the work in tasks of bounded length.
+ *
+ * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
  */
 final class SnapshotRestorer {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRestorer.class);
@@ -70,9 +72,9 @@ final class SnapshotRestorer {
     }
 
     /**
-     * Returns the maximum heap size of a snapshot that can be restored. The snapshot must stay within the data limit,
-     * and must fit into the heap together with the live tree. The live tree has its current size when the restore
-     * starts, and the snapshot's size when it ends.
+     * Returns the most heap that a snapshot's tree may use if it is to be restored. The snapshot must stay within the
+     * data limit, and must fit into the heap together with the live tree. The live tree has its current size at the
+     * start of the restore, and the snapshot's size at the end of the restore.
      */
     private long snapshotBytesMax() {
         long used = facts.heap().usedBytes();
@@ -142,7 +144,10 @@ final class SnapshotRestorer {
         }
     }
 
-    /** Proposes closing sessions as if they had expired, while credits last. Returns whether any remain. */
+    /**
+     * Proposes closing sessions as if they had expired, while credits last. Returns whether any sessions remain to be
+     * closed.
+     */
     private boolean endSessions(Deque<Long> sessions) {
         while (!sessions.isEmpty() && proposals.hasCredit()) {
             long id = sessions.remove();

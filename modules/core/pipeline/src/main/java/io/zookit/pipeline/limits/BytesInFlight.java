@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class BytesInFlight {
     /**
-     * Requests up to this length are always admitted, so pings are never delayed. Such a request has too few parts to
+     * Requests up to this length are always admitted, so pings are never delayed. Such a request has too few fields to
      * become much larger when decoded.
      */
     private static final int UNEXPANDED_BYTES_MAX = 256;
@@ -22,7 +22,7 @@ public final class BytesInFlight {
 
     /**
      * The total size of requests that are short on the wire but large once decoded, such as a multi with many
-     * operations. They are counted separately so that large requests do not delay them.
+     * operations. These requests are counted separately, so that requests that are large on the wire do not delay them.
      */
     private final AtomicLong expandedBytes = new AtomicLong();
 

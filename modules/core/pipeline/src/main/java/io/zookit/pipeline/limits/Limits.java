@@ -33,8 +33,8 @@ public record Limits(
         RateRules rates,
         SizeLimits sizes) {
     /**
-     * The length up to which a request counts as small. The number of ring slots sufficiently bounds the memory of
-     * small requests, so they need no byte limit.
+     * The length up to which a request counts as small. The number of slots in the request ring buffer sufficiently
+     * bounds the memory of small requests, so they need no byte limit.
      */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 

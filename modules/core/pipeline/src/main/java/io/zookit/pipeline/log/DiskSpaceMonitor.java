@@ -7,9 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the free disk space of the storage. When it falls below a floor, client writes are rejected before the disk
- * fills up. No data is lost, reads continue, and there is still space for deletions and for closing sessions. The space
- * that a snapshot in progress still needs is treated as used.
+ * Monitors the free disk space of the storage. When the free space falls below a minimum, the <em>floor</em>, client
+ * writes are rejected before the disk fills up. No data is lost, reads continue, and there is still space for deletions
+ * and for closing sessions. The space that a snapshot in progress still needs is treated as used.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -17,7 +19,8 @@ public final class DiskSpaceMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long INTERVAL_MILLIS = 1_000;
     /**
-     * The free space is measured again ahead of schedule once the log has grown by the floor divided by this number.
+     * The free space is measured again ahead of schedule once the log has grown by a fraction of the floor: the floor
+     * divided by this number.
      */
     private static final int LOOKS_PER_FLOOR = 8;
 
@@ -79,9 +82,9 @@ public final class DiskSpaceMonitor {
 
     /**
      * Returns whether there is enough space to write a snapshot. Normally a snapshot must not push the free space below
-     * the floor. If free space is already below it, the snapshot may use all but half of the floor, because old logs
-     * and snapshots can be purged only after a new snapshot. A postponed snapshot loses no data, since the log is
-     * complete, and it is taken as soon as there is space.
+     * the floor. If free space is already below the floor, the snapshot must leave only half of the floor free, because
+     * old logs and snapshots can be purged only after a new snapshot. A postponed snapshot loses no data, since the log
+     * is complete, and the snapshot is taken as soon as there is space.
      *
      * @param snapshotBytes the estimated size of the snapshot
      */

@@ -10,21 +10,24 @@ import java.util.List;
  * Queues transactions for the log thread in a Disruptor ring buffer, the <em>log ring</em>. Only one thread at a time
  * may add to the queue.
  *
- * <p>A standalone server collects the transactions that it proposes in one processing cycle and publishes them
- * together, so that the log thread is woken once per batch. Claiming the slots earlier would make the log thread spin
- * until they are published.
+ * <p>A standalone server collects (<em>stages</em>) the transactions that it proposes in one processing cycle and
+ * publishes them together, so that the log thread is woken once per batch. Claiming the ring slots earlier would make
+ * the log thread spin until those slots are published.
  *
  * <p>In an ensemble, the consensus publishes records one by one as they arrive from its peers, and wakes the log thread
  * at the end of its cycle.
  *
  * <p>The state thread never waits for a slot, because the limit on outstanding proposals guarantees that one is free.
- * The consensus thread waits until a slot is free or the server stops. Neither blocks inside the Disruptor, where it
- * would wait forever if the log thread had failed.
+ * The consensus thread waits until a slot is free or the server stops. Neither thread blocks inside the Disruptor,
+ * where it would wait forever if the log thread had failed.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work. <em>Proposal credits</em> limit the number
+ * of outstanding writes: each write holds one credit until it is applied.
  */
 public final class LogQueue {
     /**
-     * The number of ring slots beyond the number of proposal credits. They are needed because a request that upgrades a
-     * local session produces two transactions.
+     * The number of ring slots beyond the number of proposal credits. These slots are needed because a request that
+     * upgrades a local session to a global one produces two transactions.
      */
     public static final int SPARE_SLOTS = 2;
 

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs a warning when the stored data approaches its heap limit. As the data and the watches grow, this class also
- * lowers the memory limits for responses that clients have not read and for a snapshot in progress, so that everything
- * fits into the heap.
+ * lowers two memory limits, so that everything fits into the heap: the limit for responses that clients have not read,
+ * and the limit for a snapshot in progress.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -119,7 +119,10 @@ public final class HeapMonitor implements TimedTask {
         return DataLimit.usedBytes(state.tree(), state.sessions().size(), layout);
     }
 
-    /** Returns the bytes left below the tightest limit among the voters, which may be negative, or {@link Long#MAX_VALUE} if there is none. */
+    /**
+     * Returns the bytes left below the data limit of the voter with the least room. The result may be negative, and is
+     * {@link Long#MAX_VALUE} if there is no limit.
+     */
     public long headroomBytes() {
         return limit.headroomBytes(state.tree(), state.sessions().size());
     }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * for too long, if it needs disk space that is not available, or if it exceeds a rate limit. A request rejected here
  * creates no transaction.
  *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class AdmissionControl {
@@ -147,7 +149,7 @@ public final class AdmissionControl {
      *
      * <p>An error alone does not disturb reads and watches. However, a client moves to another server, which may have
      * space, only when its connection is closed. The connection is therefore also closed in an ensemble, unless the
-     * session is local and would not survive the move.
+     * session is local and would not survive the change of server.
      */
     private Refusal diskFull(ClientConnection connection, OpCode code) {
         Session<ClientConnection> session = connection.session();

@@ -27,6 +27,9 @@ import java.util.function.BiConsumer;
  * <p>A request also waits here until the leader has confirmed that its session is not about to expire (see
  * {@code SessionLeases}).
  *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work. <em>Proposal credits</em> limit the number
+ * of outstanding writes: each write holds one credit until it is applied.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class DeferredRequests {
@@ -106,7 +109,10 @@ public final class DeferredRequests {
         ready.add(connection);
     }
 
-    /** Resumes the waiting requests of a connection whose lease has been extended. */
+    /**
+     * Resumes the waiting requests of a connection whose lease has been extended. A lease is the period in which the
+     * server may respond to the session's client.
+     */
     public void leaseExtended(ClientConnection connection) {
         if (connection.deferred() != null) {
             ready.add(connection);
@@ -143,8 +149,8 @@ public final class DeferredRequests {
     private void account(ClientConnection connection, DeferredQueue deferred, Request request) {
         inFlight.remove(request);
         requestBytes += DeferredQueue.cost(request);
-        // Pause reading once this client's usage exceeds the unused part of the budget. A single client can therefore
-        // use at most half of the budget.
+        // Pause reading once this client's usage exceeds the unused part of the memory budget for deferred requests. A
+        // single client can therefore use at most half of the budget.
         if (deferred.bytes() > requestBytesMax - requestBytes) {
             connection.queueFull(true);
         }
@@ -236,7 +242,7 @@ public final class DeferredRequests {
 
     /**
      * Executes the deferred requests of a closed connection as if they had never waited. If the server had already
-     * abandoned the connection, discards them instead.
+     * abandoned the connection, discards the requests instead.
      *
      * @return whether all requests were handled; false if the proposal credits ran out
      */
@@ -244,8 +250,8 @@ public final class DeferredRequests {
         unread.closed(gone);
         DeferredQueue deferred = gone.deferred();
         if (deferred != null && gone.isAbandoned()) {
-            // Discard them directly. Executing them needs credits, which may be unavailable for a long time without a
-            // leader.
+            // Discard the requests directly. Executing them needs credits, which may be unavailable for a long time
+            // without a leader.
             requestBytes -= deferred.bytes();
             gone.deferred(null);
         }

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * of its connection is pending; otherwise it is queued. The PREPARE and APPLY stages use this class to decide when the
  * REPLY stage may write a response.
  *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class ResponseSequencer {
@@ -152,8 +154,8 @@ public final class ResponseSequencer {
             ended(connection, first);
             Request request = first.request();
             if (request == null) {
-                // An entry without a request is a session creation or a barrier. Free the queue if it is empty, because
-                // the connection may stay idle from now on.
+                // An entry without a request is a session creation or a barrier (see awaitApplied). Free the queue if
+                // it is empty, because the connection may stay idle from now on.
                 connection.endWaiting();
             } else if (request instanceof WriteRequest<?> write) {
                 respondToWrite(connection, write, first.txn(), first.outcome());
@@ -174,9 +176,10 @@ public final class ResponseSequencer {
      * Responds to all requests that a client sent before a write. Call this directly before the write is applied, so
      * that no earlier read sees the write.
      *
-     * <p>An earlier sync is complete at this point even if the leader's response to it is still in flight: the write
-     * was proposed after the sync arrived, and everything committed before the write has been applied. Nothing is done
-     * for a SESSION_MOVED rejection, because it may belong to a request with the same xid from another connection.
+     * <p>An earlier sync is complete at this point even if the leader's response to the sync is still in flight: the
+     * write was proposed after the sync arrived, and everything committed before the write has been applied. This
+     * method does nothing if the write was rejected with SESSION_MOVED, because that rejection may belong to a request
+     * with the same xid from another connection.
      */
     public void respondAheadOf(InFlight write) {
         ClientConnection connection = write.connection();
@@ -235,8 +238,9 @@ public final class ResponseSequencer {
     }
 
     /**
-     * Removes the requests of a connection that must be retried with a new leader. The log now holds everything that earlier leaders have decided,
-     * so a write that is not in it was never executed. A pending sync is retried too, unless a logged write follows it ({@link #respondAheadOf}).
+     * Removes the requests of a connection that must be retried with a new leader. The log now holds everything that
+     * earlier leaders have committed, so a write that is not in the log was never executed. A pending sync is retried
+     * too, unless a logged write follows the sync ({@link #respondAheadOf}).
      *
      * @return the first such request and all later ones, in order
      */

@@ -21,6 +21,9 @@ import java.util.List;
  * znodes per cycle. Each deletion is a transaction initiated by the server, and deletions are rate-limited so that they
  * do not slow down clients.
  *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work. <em>Proposal credits</em> limit the number
+ * of outstanding writes: each write holds one credit until it is applied.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class ContainerReaper implements TimedTask {
@@ -31,7 +34,10 @@ public final class ContainerReaper implements TimedTask {
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long MICROS_PER_MINUTE = 60_000_000;
-    /** The maximum lag behind the deletion schedule that is made up by deleting faster afterwards. */
+    /**
+     * If deletions fall behind the allowed rate, later deletions run faster to catch up. This is the most lag that they
+     * make up.
+     */
     private static final long CATCH_UP_MICROS = 1_000_000;
 
     private final ReplicaState state;
@@ -97,7 +103,10 @@ public final class ContainerReaper implements TimedTask {
         return containersLeft > 0 || ttlZnodesLeft > 0;
     }
 
-    /** Scans the lists backwards, so that no remaining znode is missed if the lists change between cycles. */
+    /**
+     * Scans the lists of container and TTL znodes backwards, so that no remaining znode is missed if the lists change
+     * between cycles.
+     */
     private void scan() {
         long wallMillis = clock.wallMillis();
         for (int looks = 0; looks < SCANNED_PER_CYCLE && isScanning() && candidates.size() < CANDIDATES_MAX; looks++) {

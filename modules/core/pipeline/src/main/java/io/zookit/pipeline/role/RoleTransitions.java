@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * survives a transition. Client connections and their pending requests can survive it too, if the next role starts soon
  * enough.
  *
+ * <p>A <em>move</em> is a transaction that transfers a session to a new connection (see {@link SessionMoves}).
+ * <em>Session fencing</em> means that the leader logs such moves.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class RoleTransitions implements TimedTask {
@@ -150,15 +153,19 @@ public final class RoleTransitions implements TimedTask {
 
     /**
      * Returns whether the log shows every session move, and thus which connections still own their sessions (see
-     * {@link SessionMoves}). This requires session fencing in both the previous and the new role, with no unknown
-     * leader in between. It also requires a new epoch, because a leader that stayed in its epoch may still execute
-     * requests that it received over the lost connection.
+     * {@link SessionMoves}). This requires session fencing in both the previous and the new role. No other leader
+     * may have committed a transaction between the two roles, because that leader may not have logged moves. The new
+     * role must also have a new epoch, because a leader that stayed in its epoch may still execute requests that it
+     * received over the lost connection to this server.
      */
     private boolean knowsAllMoves(long epoch, OptionalLong previousEpoch) {
         return lastRoleFenced && epoch > lastEpoch && previousEpoch.equals(OptionalLong.of(lastEpoch));
     }
 
-    /** If {@code keep} is true, keeps the waiting connections and retries their undecided requests. Otherwise closes the connections. */
+    /**
+     * If {@code keep} is true, keeps the waiting connections and retries those of their requests that have no
+     * transaction in the log. Otherwise closes the connections.
+     */
     private void resumeClients(boolean keep) {
         int clients = 0;
         for (ClientConnection connection : connections) {
@@ -196,13 +203,13 @@ public final class RoleTransitions implements TimedTask {
 
     /**
      * Ends the role. No client is served until the next role starts. Requests whose transactions are committed get
-     * their responses first, and the others keep waiting. When the next role starts, each of those is either in the log
-     * or is retried.
+     * their responses first, and the other requests keep waiting. When the next role starts, each waiting request
+     * either has a transaction in the log or is retried.
      *
      * @param committedZxid the highest zxid committed in this role
      * @param loggedZxid the newest zxid that was sent to the log
-     * @param ended called before connections are closed, so that the election can proceed while many are being
-     *     closed
+     * @param ended called before connections are closed, so that the election can proceed while many connections are
+     *     being closed
      */
     public void end(long committedZxid, long loggedZxid, Runnable ended) {
         apply.applyUpTo(committedZxid);

@@ -9,13 +9,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * submits work runs that work itself and is called the <em>state thread</em> while it does. If another thread is
  * already the state thread, that thread runs the work instead. One pass through all pending work is a <em>cycle</em>.
  *
- * <p>A dedicated state thread would have to be woken for each isolated request. Avoiding that hand-off reduces the CPU
- * time of a get with one request in flight from 17 us to between 6 and 7 us, and that of a set from 46 us to between 34
- * and 41 us. With 512 requests in flight there is no difference.
+ * <p>A dedicated state thread would have to be woken for each request that arrives on an idle server. Avoiding that
+ * hand-off reduces the CPU time of a get with one request in flight from 17 us to between 6 and 7 us, and that of a set
+ * from 46 us to between 34 and 41 us. With 512 requests in flight there is no difference.
  *
- * <p>After a sync, the log thread schedules the next cycle on a transport thread, because applying transactions on the
- * log thread would delay the next sync. In an ensemble, the thread that delivers an isolated commit (the reader of a
- * peer connection, or the log thread) runs the cycle itself; see {@link #runInlineBriefly}.
+ * <p>After syncing the log to disk, the log thread schedules the next cycle on a transport thread, because applying
+ * transactions on the log thread would delay the next sync. In an ensemble, the thread that delivers a commit to an
+ * otherwise idle server (the reader of a peer connection, or the log thread) runs the cycle itself; see
+ * {@link #runInlineBriefly}.
  *
  * <p>A counter holds the number of submissions that have not been processed. The state thread gives up its role only
  * when it has reduced the counter to zero, so no submitted work is lost. The atomic updates also make all changes to
@@ -48,7 +49,7 @@ public final class StateExecutor {
         this.fallback = fallback;
     }
 
-    /** Announces work and, if there is no state thread, runs it on the calling thread. */
+    /** Announces work and, if there is no state thread, runs the work on the calling thread. */
     public void runInline() {
         if (announced.getAndIncrement() == 0) {
             runCycles(CYCLES_MAX);
@@ -62,7 +63,7 @@ public final class StateExecutor {
         }
     }
 
-    /** Announces work and, if there is no state thread, schedules it on the fallback executor. */
+    /** Announces work and, if there is no state thread, schedules the work on the fallback executor. */
     public void schedule() {
         if (announced.getAndIncrement() == 0) {
             fallback.execute(this::runOnFallback);

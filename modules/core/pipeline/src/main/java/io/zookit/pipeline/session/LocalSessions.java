@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles local sessions, which exist on one server only. They are created and closed without a transaction, this
- * server tracks their timeouts, and they end when this server's role changes. Their clients write like any others, but
- * creating an ephemeral znode either upgrades the session to a global one or fails.
+ * server tracks their timeouts, and they end when this server's role changes. Clients with a local session can write
+ * like other clients, but creating an ephemeral znode either upgrades the session to a global one or fails.
  *
  * <pre>
  *   open ──► local ──── upgrade ────► upgrading ──── createSession applied ────► global, in ReplicaState.sessions
@@ -33,13 +33,13 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>A client that reconnects during an upgrade waits here until createSession is applied. The leader may not have
- * received the session yet and would report it as expired.
+ * received the upgrade yet, and would then report the session as expired.
  *
  * <p>Apache ZooKeeper also ends local sessions at every election, so all members of a mixed ensemble behave alike.
  *
- * <p>A leader treats an unknown session as a learner's local session unless its id contains the leader's own server id.
- * While local sessions are enabled, a write of an expired session may therefore still be executed, unless it creates an
- * ephemeral znode. An Apache ZooKeeper leader behaves the same way.
+ * <p>A leader treats an unknown session as a learner's local session unless the session id contains the leader's own
+ * server id. While local sessions are enabled, a write of an expired session may therefore still be executed, unless
+ * the write creates an ephemeral znode. An Apache ZooKeeper leader behaves the same way.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -123,7 +123,10 @@ public final class LocalSessions {
         return write.refusedFor(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
     }
 
-    /** Makes a session global, ahead of its next request. Its id, password and connection do not change. */
+    /**
+     * Makes a session global, before its next request is executed. The session's id, password and connection do not
+     * change.
+     */
     private void upgrade(Session<ClientConnection> session) {
         LOG.debug("Upgrading local session 0x{} to a global session", Long.toHexString(session.id()));
         session.becomeGlobal();

@@ -27,15 +27,16 @@ import java.util.Set;
  *
  * <p>The server may respond only while it holds a <em>lease</em> for the session. To renew the lease, the server
  * reports the session's activity to the leader. The leader restarts the session's timeout, and confirms the renewal
- * once a quorum has confirmed its leadership. Committing the creation or move of a session also renews the lease.
+ * once a quorum has confirmed its leadership. The lease is also renewed when the creation of the session, or its move
+ * to a new connection ({@link SessionMoves}), is committed.
  *
  * <p>The lease lasts for one third of the timeout, counted from the reported activity. The session cannot expire during
  * the full timeout, even after an election, because a new leader restarts all timeouts. A request that arrives after
  * the lease has ended waits in {@link DeferredRequests} for the next renewal. A partitioned server or a replaced leader
  * cannot renew its leases, and so stops responding.
  *
- * <p>Renewals are sent in batches while a client is active, so its requests do not wait. Only the first request after
- * an idle period has to wait, and that request is usually a ping.
+ * <p>Renewals are sent in batches while a client is active, so the client's requests do not wait. Only the first
+ * request after an idle period has to wait, and that request is usually a ping.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -50,7 +51,8 @@ public final class SessionLeases implements TimedTask {
     private static final int BATCH_INTERVAL_MILLIS_MAX = 250;
 
     /**
-     * The maximum number of sessions per renewal request, which keeps it far below the size limit of quorum packets.
+     * The maximum number of sessions per renewal request, which keeps the request far below the size limit of quorum
+     * packets.
      */
     private static final int BATCH_SESSIONS_MAX = 4_096;
 
@@ -105,7 +107,8 @@ public final class SessionLeases implements TimedTask {
      * Queues a connection for the next renewal.
      *
      * @param nowNanos the time of the activity, which must not be earlier than the arrival of the connection's latest
-     *     request. If this server is the leader, it has restarted the session's timeout at this time.
+     *     request. If this server is the leader, it has already restarted the session's timeout, counting from this
+     *     time.
      */
     void active(ClientConnection connection, Session<ClientConnection> session, long nowNanos) {
         connection.activeNanos(nowNanos);
@@ -169,9 +172,9 @@ public final class SessionLeases implements TimedTask {
     }
 
     /**
-     * Completes the oldest renewal batch and extends its leases. The leader refuses a session that is closing, or an
-     * upgraded local session that it has not seen yet. A refused session that is still open here is queued for another
-     * renewal.
+     * Completes the oldest renewal batch and extends its leases. The leader refuses to renew a session that is closing,
+     * or a local session whose upgrade to a global session has not reached the leader yet. A refused session that is
+     * still open here is queued for another renewal.
      */
     public void renewed(List<Long> refused) {
         Set<Long> refusedIds = new HashSet<>(refused);

@@ -37,7 +37,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the session lifecycle: attaches connections, tracks activity, and expires idle sessions. Sessions are created
- * and closed by ordinary transactions; this class does the work before and after them.
+ * and closed by ordinary transactions; this class does the work that precedes and follows those transactions.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work. <em>Proposal credits</em> limit the number
+ * of outstanding writes: each write holds one credit until it is applied. A <em>global</em> session is replicated to
+ * all servers, and a <em>local</em> session exists on one server only. A <em>move</em> transaction transfers a global
+ * session to a new connection (see {@link SessionMoves}). If the ensemble's leader supports leases, a server responds
+ * to a client only while it holds a <em>lease</em> for the session (see {@link SessionLeases}).
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -171,7 +177,9 @@ public final class SessionLifecycle {
         replies.close(connection);
     }
 
-    /** Holds an attempt to resume a session whose close is proposed, and rejects it once the close is applied. */
+    /**
+     * Delays an attempt to resume a session whose close is proposed, and rejects the attempt once the close is applied.
+     */
     private void awaitEnd(ClientConnection connection, long sessionId) {
         awaitingClose.computeIfAbsent(sessionId, unused -> new ArrayList<>()).add(connection);
     }
@@ -187,8 +195,8 @@ public final class SessionLifecycle {
         }
         replication.created(session);
         if (upgraded != null && session.connection() != null && role.fencesSessions()) {
-            // The session needed no lease while it was local, but it does now. Revoking makes its next request wait for
-            // the first renewal.
+            // The session needed no lease while it was local, but it does now. Revoking the lease makes the session's
+            // next request wait for the first renewal.
             SessionLeases.revoke(session.connection());
         }
         ClientConnection connection =
@@ -207,7 +215,10 @@ public final class SessionLifecycle {
                 .answered(OpCode.CREATE_SESSION, 0, state.tree().lastZxid(), MILLISECONDS.toNanos(nowMillis), 0);
     }
 
-    /** Disconnects the connection that a session has at this server. Its queued requests, and those of closed connections, are dropped. */
+    /**
+     * Disconnects the connection that a session has at this server. The queued requests of that connection, and of the
+     * session's already closed connections, are dropped.
+     */
     void disconnectEarlier(long sessionId) {
         Session<ClientConnection> session = state.findSession(sessionId);
         if (session != null) {
@@ -217,15 +228,18 @@ public final class SessionLifecycle {
 
     private void disconnect(@Nullable ClientConnection earlier) {
         if (earlier != null) {
-            // Track the connection's forwarded writes as orphaned now, because the leader sends back their transactions
-            // before that of any write from the next connection.
+            // Record now that no client waits for this connection's forwarded writes. The leader sends back their
+            // transactions earlier than the transaction of any write from the session's next connection.
             replication.disconnected(earlier);
             earlier.abandon();
             replies.close(earlier);
         }
     }
 
-    /** Resumes a global session on a server that orders writes, or rejects the attempt. This is the {@link SessionResumer} of a standalone server. */
+    /**
+     * Resumes a global session on a leader or a standalone server, or rejects the attempt. This is the
+     * {@link SessionResumer} of a standalone server.
+     */
     public void resumeAtLeader(ClientConnection connection, ConnectRequest request, int timeoutMillis) {
         Session<ClientConnection> session = state.sessions().find(request.sessionId());
         if (session == null) {
@@ -266,8 +280,8 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns whether a connection can be kept across an election: its session is global and still attached to it, and it has no deferred requests
-     * other than those that wait for a lease.
+     * Returns whether a connection can be kept across an election: the connection is still attached to a global
+     * session, and has no deferred requests other than those that wait for a lease.
      */
     public boolean canRetain(ClientConnection connection) {
         Session<ClientConnection> session = connection.session();
@@ -292,7 +306,10 @@ public final class SessionLifecycle {
         }
     }
 
-    /** Handles an applied closeSession transaction. Closes the session's connection, unless it requested the close. */
+    /**
+     * Handles an applied closeSession transaction. Closes the session's connection, unless that connection requested
+     * the close.
+     */
     public void closed(long sessionId, InFlight write) {
         expiry.remove(sessionId);
         replication.closed(sessionId);
@@ -378,7 +395,7 @@ public final class SessionLifecycle {
         boolean isElsewhere = client == null && role.leads() && !role.isStandalone();
         if (session != null && ((isElsewhere && resumedFromPause) || (client != null && client.isReadingPaused()))) {
             // Restart the timeout instead of expiring the session: its latest activity may not have been read yet,
-            // either from its paused connection or from a learner.
+            // because reading from its connection is paused or because a learner has not reported the activity.
             expiry.touch(sessionId, session.timeoutMillis(), nowMillis);
         } else if (!localSessions.expired(sessionId) && role.leads()) {
             expired.add(sessionId);

@@ -26,17 +26,17 @@ import java.util.Map;
  * <ol>
  *   <li>The server that the client reconnects to closes its own old connections of the session, and then requests the
  *       move. Messages to the leader are delivered in order, so requests from those connections arrive before the move.
- *   <li>When the leader proposes the move, it records that server as the session's owner. From then on it rejects the
- *       session's requests from all other servers.
+ *   <li>When the leader proposes the move, it records the requesting server as the session's owner. From then on it
+ *       rejects the session's requests from all other servers.
  *   <li>When the other servers apply the move, they close their connections of the session.
  * </ol>
  *
  * <p><b>After a leader election,</b> a server can keep its client connections and retry their pending requests. Before
- * it serves again, it applies all transactions of earlier epochs, including any move that closes an old connection. A
- * move that was never committed does not matter, because its client received no connect response. Each session is thus
- * left with at most one connection in the ensemble.
+ * the server serves clients again, it applies all transactions of earlier epochs, including any move that closes an old
+ * connection. A move that was never committed does not matter, because its client received no connect response. Each
+ * session is thus left with at most one connection in the ensemble.
  *
- * <p>Keeping a connection is safe only if every leader during its lifetime has logged moves. Otherwise
+ * <p>Keeping a connection is safe only if every leader during the connection's lifetime has logged moves. Otherwise
  * {@code RoleTransitions} closes all connections.
  *
  * <p>Not thread-safe; used only by the state thread.
@@ -71,8 +71,8 @@ public final class SessionMoves {
         this.leader = leader;
         this.replies = replies;
         this.serverByte = ids.serverByte();
-        // Start the counter from the clock so that tokens differ across restarts. A move that this server requested
-        // before a restart can still be queued at the leader.
+        // Start the counter from the clock so that the tokens that identify move requests differ across restarts. A
+        // move that this server requested before a restart can still be queued at the leader.
         this.counter = (int) server.clock().wallMillis();
     }
 

@@ -9,11 +9,11 @@ import java.util.Set;
  * The configuration of a pipeline.
  *
  * @param requestRingSize the number of decoded requests that can wait for the state thread; a power of two
- * @param logRingSize the number of slots in the log ring; a power of two. About this many client writes can be
- *     proposed but not yet applied.
+ * @param logRingSize the number of slots in the ring buffer that passes transactions to the log thread; a power of two.
+ *     About this many client writes can be proposed but not yet applied.
  * @param frameBytesMax the largest frame that a client may send ({@code jute.maxbuffer})
- * @param bytesInFlightMax the total size of large requests between DECODE and REPLY above which connections that
- *     send more are no longer read
+ * @param bytesInFlightMax the limit on the total size of large requests that have been received but have no response
+ *     yet. Above this limit, the server stops reading from connections that send further large requests.
  * @param unreadBytesMax the total size of unread responses, over all clients, at which large responses are deferred
  * @param sessionTimeoutMillisMin the minimum session timeout
  * @param sessionTimeoutMillisMax the maximum session timeout

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers the state by loading the newest valid snapshot and replaying the transaction log after it. At startup this
- * runs before any client is served. A gap in the history, or a log without the snapshot that it builds on, fails the
- * recovery, so the server never serves a state that lacks acknowledged writes.
+ * Recovers the state by loading the newest valid snapshot and replaying the transaction log that follows the snapshot.
+ * At startup this runs before any client is served. A gap in the history, or a log without the snapshot that it builds
+ * on, fails the recovery, so the server never serves a state that lacks acknowledged writes.
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -74,7 +74,7 @@ public final class Recovery {
      * @param replayedBytes the total size of these transactions
      * @param snapshotMillis the time taken to load the snapshot
      * @param tookMillis the total recovery time
-     * @param inStep whether the tree matches the recorded one, as far as the digests show
+     * @param inStep whether the tree matches the digests recorded in the storage
      */
     public record Recovered(
             DataTree tree,
@@ -135,7 +135,7 @@ public final class Recovery {
         /**
          * Returns whether this snapshot shows that a transaction with its zxid existed. A zxid with counter 0 marks the
          * start of an epoch and is not a transaction. However, an unreadable snapshot with such a zxid may have come
-         * from a leader and may be the only copy of the history before that epoch.
+         * from a leader and may be the only copy of the transactions of earlier epochs.
          */
         boolean isProof() {
             return Zxid.counter(zxid) != 0 || unreadable != null;
@@ -222,7 +222,10 @@ public final class Recovery {
         return replayed;
     }
 
-    /** Fails if a skipped snapshot shows that the log lacks a transaction between two zxids. */
+    /**
+     * Fails if the zxid of a skipped snapshot lies between two consecutive zxids of the log, which shows that the log
+     * lacks a transaction.
+     */
     private void requireNothingBetween(long previous, long next) {
         for (SkippedSnapshot each : skipped) {
             if (each.zxid > previous && each.zxid < next && each.isProof()) {

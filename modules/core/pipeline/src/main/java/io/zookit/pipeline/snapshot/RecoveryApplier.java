@@ -100,7 +100,7 @@ final class RecoveryApplier implements AutoCloseable {
     @Override
     public void close() {
         if (!newest.isDone()) {
-            // Ignore further failures, because the caller is already discarding the tree after one of its own.
+            // Ignore further failures, because the caller is already discarding the tree after a failure of its own.
             newest.exceptionally(further -> null).join();
         }
         thread.shutdown();

@@ -4,8 +4,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the log replay after a crash to the time that loading the snapshot takes, or five seconds if that is longer.
- * A crash replays everything since the start of the last completed snapshot, so the budget has two parts: a snapshot is
- * due when at most 70% is used, and it must be complete before the other 30% is.
+ * Recovery from a crash replays everything logged since the start of the last completed snapshot, so the budget has two
+ * parts: a snapshot is due when at most 70% of the budget is used, and the snapshot must be complete before the other
+ * 30% is used.
  *
  * <p>Times are estimated from counts, so decisions do not depend on the load of the machine. The constants were measured
  * on two cores. On other hardware, loading and replay change by a similar factor.
@@ -22,12 +23,18 @@ final class ReplayBudget {
     /** A tree of up to this many znodes mostly fits in the CPU caches, which makes changes cheaper. */
     private static final int CACHED_ZNODES_MAX = 200_000;
 
-    /** A snapshot is due at a random point between these shares, so that members do not all write at once. */
+    /**
+     * A snapshot is due at a random point between this minimum share of the budget and the maximum share, so that
+     * members do not all write a snapshot at once.
+     */
     private static final double DUE_SHARE_MIN = 0.55;
 
     private static final double DUE_SHARE_MAX = 0.7;
 
-    /** The share in which the traversal must finish. The rest of the budget is for writing its last chunks. */
+    /**
+     * The share of the budget within which a snapshot's traversal of the tree must finish. The rest of the budget is
+     * for writing the snapshot's last chunks.
+     */
     private static final double TRAVERSAL_SHARE = 0.28;
 
     private ReplayBudget() {}
@@ -56,7 +63,8 @@ final class ReplayBudget {
     /**
      * Returns whether a snapshot is due.
      *
-     * @param usedShare the estimated replay of the log since the last snapshot started, as a share of the budget
+     * @param usedShare the estimated time to replay the log written since the last snapshot started, as a share of the
+     *     budget
      * @param jitter a random number from 0 to 1, drawn once for each snapshot
      */
     static boolean isDue(double usedShare, double jitter) {
@@ -66,7 +74,8 @@ final class ReplayBudget {
     /**
      * Returns whether a traversal must speed up to finish within the budget.
      *
-     * @param usedShare the estimated replay of the log since the traversal started, as a share of the budget
+     * @param usedShare the estimated time to replay the log written since the traversal started, as a share of the
+     *     budget
      * @param capturedShare the share of the snapshot that has been captured
      */
     static boolean isBehind(double usedShare, double capturedShare) {

@@ -5,8 +5,8 @@ package io.zookit.pipeline.snapshot;
  * than the data. If {@code outgrowsData} is set, a snapshot is therefore postponed until the log is twice the size of
  * the data, or until its replay would exceed the {@link ReplayBudget}.
  *
- * @param transactions the number of transactions between snapshots. The actual threshold is chosen at random
- *     between half of this value and the full value, so that ensemble members do not all write at once.
+ * @param transactions the number of transactions between snapshots. The actual threshold is chosen at random between
+ *     half of this value and the full value, so that ensemble members do not all write a snapshot at once.
  * @param logBytes the minimum number of bytes logged since the last snapshot
  * @param outgrowsData whether the log must also reach twice the size of the data, or {@link #LOG_BYTES_MAX}
  * @param logBytesLimit the number of logged bytes at which a snapshot is due regardless of the other conditions
@@ -58,7 +58,7 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
      * precedence over the budget.
      *
      * @param transactionsWanted the randomly chosen transaction threshold
-     * @param usedShare the share of the budget that the log since the last snapshot takes
+     * @param usedShare the share of the budget needed to replay the log written since the last snapshot
      */
     boolean isReplayTooLong(int transactionsWanted, double usedShare) {
         return outgrowsData && ReplayBudget.isDue(usedShare, 2.0 * transactionsWanted / transactions - 1);

@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
  * Throttles a snapshot so that it shares the CPU and the disk with client requests. The tree is traversed in short time
  * slices. An idle server runs the slices back to back. A busy server pauses after each one, so the snapshot takes
  * longer but request latency barely changes. The pauses are shorter if the next snapshot is already due.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 final class SnapshotThrottle {
     /** The longest time that the state thread traverses the tree in one cycle. */
@@ -15,8 +17,8 @@ final class SnapshotThrottle {
     static final long CATCH_UP_SLICE_NANOS = 4_000_000;
 
     /**
-     * The ratio of a pause to the duration of the preceding slice. Writing the slice's znodes takes about as much CPU
-     * time again as the slice itself.
+     * The ratio of a pause to the duration of the preceding slice. Writing the slice's znodes takes about as much
+     * additional CPU time as the slice itself.
      */
     private static final int REST_PER_SLICE = 30;
 
@@ -30,8 +32,8 @@ final class SnapshotThrottle {
     private static final long SLICE_COUNTED_NANOS_MAX = 1_000_000;
 
     /**
-     * How long the server is considered busy after a request. This is longer than a log sync, because all clients may
-     * be waiting for one sync and send nothing in the meantime.
+     * How long the server is considered busy after a request. This is longer than an fsync of the log, because all
+     * clients may be waiting for one fsync and send nothing in the meantime.
      */
     private static final long BUSY_MILLIS = 20;
 

@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The background job that writes one snapshot to the storage, chunk by chunk. A failure loses only this snapshot,
  * because the log still holds all transactions.
+ *
+ * <p>A <em>chunk</em> is a batch of captured znodes, and the <em>worker</em> is the background thread that runs this
+ * job.
  */
 final class SnapshotWriteJob implements Workers.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriteJob.class);
@@ -232,9 +235,9 @@ final class SnapshotWriteJob implements Workers.Job {
     }
 
     /**
-     * Verifies the snapshots to be retained by reading them, as the storage does before it purges. Unlike the storage's
-     * check, this one can be aborted, which matters because the consensus waits for this worker when the leader is
-     * lost.
+     * Verifies the snapshots to be retained by reading them. The storage makes the same check before it purges, but
+     * only this method's check can be aborted, which matters because the consensus waits for this worker when the
+     * leader is lost.
      *
      * @return the number of valid snapshots, or 0 if aborted, in which case purging is left to the next snapshot
      */
@@ -252,7 +255,7 @@ final class SnapshotWriteJob implements Workers.Job {
             } catch (CancellationException leaderLost) {
                 return 0;
             } catch (StorageException damaged) {
-                // The purge reports this and retains an older snapshot instead.
+                // The purge reports the corrupt snapshot and retains an older snapshot instead.
                 LOG.debug("snapshot of zxid 0x{} cannot be read", Long.toHexString(kept), damaged);
             }
         }

@@ -27,7 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes periodic snapshots without pausing the server. The state thread traverses the tree in short time slices between
  * requests, and a worker writes the captured znodes. A znode that changes during the traversal is captured before the
- * change, so a snapshot is exactly the state at one zxid.
+ * change is applied, so a snapshot is exactly the state at one zxid.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class Snapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
@@ -44,7 +46,7 @@ public final class Snapshots implements AutoCloseable {
     private static final long RETAINED_BYTES_DEFAULT = 64 << 20;
 
     /**
-     * If purging is disabled, snapshots are taken early to meet the {@link ReplayBudget} only while the disk has room
+     * If purging is disabled, snapshots are taken early (to meet the {@link ReplayBudget}) only while the disk has room
      * for this many more snapshots.
      */
     private static final int SPARE_SNAPSHOTS = 5;
@@ -149,7 +151,10 @@ public final class Snapshots implements AutoCloseable {
                 Math.max(0, dataBytes() - (logGrowth.bytes() - bytesBefore)));
     }
 
-    /** Picks a threshold between half and all of the configured count, so that members do not all write at once. */
+    /**
+     * Picks the number of transactions until the next snapshot, at random between half and all of the configured count,
+     * so that members do not all write a snapshot at once.
+     */
     private int drawNext() {
         int half = Math.max(1, options.policy().transactions() / 2);
         return half + random.nextInt(half);
@@ -170,7 +175,10 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Returns whether new requests must wait until the writer has caught up with the znodes that have changed. */
+    /**
+     * Returns whether new requests must wait until the writer has caught up with the znodes that were captured because
+     * they changed.
+     */
     public boolean delaysRequests() {
         return backpressure.delaysRequests();
     }
@@ -205,7 +213,7 @@ public final class Snapshots implements AutoCloseable {
     /**
      * Resets the counters that trigger a snapshot, after a state reload.
      *
-     * @param replayed the number of transactions that the reload replayed, as a restart would
+     * @param replayed the number of transactions that the reload replayed; a restart would replay them too
      * @param replayedBytes their total size
      */
     public void restart(long replayed, long replayedBytes) {
@@ -239,8 +247,8 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /**
-     * Reserves disk space for the znodes not yet captured. The free space floor covers the few znodes that are captured
-     * but not yet written.
+     * Reserves disk space for the znodes not yet captured. The minimum free space that the server maintains covers the
+     * few znodes that are captured but not yet written.
      */
     private void keepRoom() {
         SnapshotWriteJob current = writeJob;
@@ -274,7 +282,10 @@ public final class Snapshots implements AutoCloseable {
         return hasRoom;
     }
 
-    /** Returns the estimated replay of the log since the last snapshot started, as a share of the budget. */
+    /**
+     * Returns the estimated time to replay the log written since the last snapshot started, as a share of the
+     * {@link ReplayBudget}.
+     */
     private double usedBudgetShare() {
         long replayNanos = ReplayBudget.replayNanos(
                 logGrowth.transactions() - transactionsBefore,
@@ -361,7 +372,8 @@ public final class Snapshots implements AutoCloseable {
 
     /**
      * Returns whether to traverse without pauses: a caller is waiting for the snapshot, disk space is low, the
-     * traversal is behind its budget, or the log has already outgrown the data again.
+     * traversal is too slow for the {@link ReplayBudget}, or the log written since this snapshot started is already
+     * large enough for another snapshot.
      */
     private boolean isUrgent() {
         return awaited
@@ -392,7 +404,8 @@ public final class Snapshots implements AutoCloseable {
                 return;
             }
         }
-        // The writer is behind. It schedules a cycle when it has written a chunk.
+        // No deadline is needed while the writer is behind, because the writer schedules a cycle when it has written a
+        // chunk.
     }
 
     private void finish(SnapshotWriteJob current) {
@@ -437,7 +450,7 @@ public final class Snapshots implements AutoCloseable {
         suspend();
     }
 
-    /** Receives the znodes that the traversal visits, and those that change before it reaches them. */
+    /** Receives the znodes that the traversal visits, and the znodes that change before the traversal reaches them. */
     private final class Capture implements NodeCapture {
         @Override
         public void node(

@@ -131,8 +131,8 @@ public final class OutstandingProposals {
     }
 
     /**
-     * Discards the unlogged proposals when a role ends. No other server has them. Logged proposals are kept because
-     * they may still be committed.
+     * Discards the unlogged proposals when a role ends. No other server has received those proposals. Logged proposals
+     * are kept because they may still be committed.
      *
      * @param loggedZxid the newest zxid that was sent to the log
      */
@@ -148,7 +148,10 @@ public final class OutstandingProposals {
         state.pending().clear();
     }
 
-    /** Turns a discarded proposal back into an undecided write, as if it had been forwarded to a leader. */
+    /**
+     * Turns a discarded proposal back into a write that awaits its transaction, as if it had been forwarded to a
+     * leader.
+     */
     private void lose(InFlight write) {
         write.markUndecided();
         ClientConnection connection = write.connection();

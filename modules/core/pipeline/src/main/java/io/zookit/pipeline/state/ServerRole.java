@@ -9,6 +9,9 @@ import java.util.Locale;
  *
  * <p>The period between two role changes is called a <em>term</em>. Each client connection belongs to one term. When
  * the role changes, {@code RoleTransitions} moves connections to the new term where possible.
+ *
+ * <p>With <em>session fencing</em>, the leader logs a transaction whenever a session moves to a new connection, and
+ * renews the leases under which servers respond to clients. See {@code SessionMoves} and {@code SessionLeases}.
  */
 public final class ServerRole {
     private final boolean standalone;
@@ -52,8 +55,8 @@ public final class ServerRole {
     }
 
     /**
-     * Returns whether the current leader logs session moves and renews leases. It is false for a standalone server, and under a leader of Apache
-     * ZooKeeper or of a Zookit version without this extension. Not thread-safe.
+     * Returns whether the current leader uses session fencing. The result is false for a standalone server, and under a
+     * leader of Apache ZooKeeper or of a Zookit version without this extension. Not thread-safe.
      */
     public boolean fencesSessions() {
         return fencesSessions;
@@ -91,7 +94,10 @@ public final class ServerRole {
         return readOnly;
     }
 
-    /** Starts or ends draining, which outlasts role changes. */
+    /**
+     * Starts or ends draining, during which the server accepts only administrative sessions. Draining continues across
+     * role changes.
+     */
     public void draining(boolean now) {
         draining = now;
     }
