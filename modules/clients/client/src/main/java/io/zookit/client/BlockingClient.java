@@ -161,9 +161,9 @@ public final class BlockingClient {
     }
 
     /**
-     * Sends a read and waits for its result. Retries the read if the client did not resend it after a connection loss
-     * because a later write had been sent. The retry does not violate request order: the caller was blocked, so that
-     * write came from another thread.
+     * Sends a read and waits for its result. After a connection loss, the client fails a read instead of resending it
+     * if a later write had been sent. This method retries such a read. The retry does not violate request order: the
+     * caller was blocked, so that write came from another thread.
      */
     private static <T> T read(Supplier<CompletableFuture<T>> request) {
         for (int retries = READ_RETRIES_MAX; ; retries--) {

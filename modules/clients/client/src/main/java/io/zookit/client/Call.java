@@ -71,7 +71,8 @@ final class Call<T> {
     int requiredFeatures = KeeperFeatures.NONE;
 
     /**
-     * Whether the request reads the feature flags. An error response to it means that the server has no feature flags.
+     * Whether the request reads the feature flags. An error response to such a request means that the server has no
+     * feature flags.
      */
     boolean readsFeatures;
 

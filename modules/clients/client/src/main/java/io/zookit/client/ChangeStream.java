@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * <p>The stream's <em>position</em> is the zxid up to which it has delivered all changes. While the client is
  * connected, a recursive watch supplies the changes. On each new connection, the stream sets that watch and then
  * requests a replay of the changes after its position. It ignores watch events until the replay arrives, because the
- * replay includes them. If the server has discarded those changes or is an Apache ZooKeeper server, the stream reads
- * the subtree and reports the differences.
+ * replay includes their changes. If the server has discarded those changes or is an Apache ZooKeeper server, the stream
+ * reads the subtree and reports the differences.
  *
  * <p>If the position is ahead of the server's last zxid, either the server is lagging or the position comes from a
  * different transaction history. The stream sends a {@code sync} request to find out which.
@@ -268,7 +268,7 @@ public final class ChangeStream implements AutoCloseable {
             } else {
                 deliver(event);
                 if (phase == Phase.LIVE) {
-                    // More events of the same transaction may follow.
+                    // Advance only to the preceding zxid, because more events of the same transaction may follow.
                     deliveredUpTo = Math.max(deliveredUpTo, event.zxid() - 1);
                 }
             }
@@ -276,8 +276,8 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     /**
-     * Sets the stream's watch again after the application has removed it. The application may have removed all watches
-     * on the path without knowing that the stream uses one.
+     * Sets the stream's watch again after the application has removed that watch. The application may have removed all
+     * watches on the path without knowing that the stream uses one.
      */
     void removed() {
         if (phase != Phase.DISCONNECTED && phase != Phase.ENDED) {

@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #blocking} offers the same requests as blocking calls, and {@link #await} waits for one future.
  *
- * <p>After a connection loss the client reconnects to any server and restores the session, its watches and its credentials. A write whose response
- * was lost fails, and {@link ClientException#mayHaveHappened} is true. A read is resent, unless a write was sent after it: then it fails too,
- * because it could otherwise return the effect of that later write.
+ * <p>After a connection loss the client reconnects to any server and restores the session with its watches and
+ * credentials. A write whose response was lost fails, and {@link ClientException#mayHaveHappened} is true. A read whose
+ * response was lost is resent, unless a write was sent after the read. In that case the read fails too, because a
+ * resent read could return the effect of that later write.
  */
 public final class Client implements AutoCloseable {
     /** The version that matches every version. */
@@ -161,17 +162,18 @@ public final class Client implements AutoCloseable {
      * false after a long process pause, after packet loss in either direction, and as soon as {@link #close} is called. It becomes true again when
      * a server acknowledges a newer request.
      *
-     * <p>With Zookit servers this holds for every session timeout. Apache ZooKeeper servers keep responding for {@code syncLimit} ticks after they
-     * lose contact with the leader, so they need a timeout of at least 1.5 * ({@code syncLimit} + 1) ticks, and further limits apply: see
-     * "Session certainty" in {@code docs/java-client.md}.
+     * <p>With Zookit servers this holds for every session timeout. Apache ZooKeeper servers keep responding for
+     * {@code syncLimit} ticks after they lose contact with the leader, so with those servers the guarantee needs a
+     * session timeout of at least 1.5 * ({@code syncLimit} + 1) ticks, and further limits apply: see "Session
+     * certainty" in {@code docs/java-client.md}.
      */
     public boolean isSessionCertain() {
         return session.isCertain(now());
     }
 
     /**
-     * Adds a listener for later changes of the session state. It runs on the callback thread, and exceptions from it
-     * are logged.
+     * Adds a listener for later changes of the session state. The listener runs on the callback thread, and exceptions
+     * that it throws are logged.
      */
     public void addStateListener(Consumer<SessionState> listener) {
         stateListeners.add(listener);
@@ -276,12 +278,14 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Deletes a znode and all its descendants in one transaction, if the server announces ClickHouse Keeper's recursive remove. Succeeds if the znode
-     * does not exist.
+     * Deletes a znode and all its descendants in one transaction, if the server announces support for ClickHouse
+     * Keeper's recursive remove operation. Succeeds if the znode does not exist.
      *
-     * <p>Fails without deleting anything with {@link ErrorCode#UNIMPLEMENTED} if the server lacks the operation, {@link ErrorCode#NOT_EMPTY} if the
-     * subtree exceeds the given limit or the server's, and {@link ErrorCode#NO_AUTH} unless the parent and every znode grant DELETE.
-     * {@link #deleteRecursively} works in these cases. The delete is sent only after a response from the server, so later requests may overtake it.
+     * <p>Fails without deleting anything with {@link ErrorCode#UNIMPLEMENTED} if the server lacks the operation,
+     * {@link ErrorCode#NOT_EMPTY} if the subtree exceeds the given limit or the server's limit, and
+     * {@link ErrorCode#NO_AUTH} unless the parent and every znode grant DELETE. {@link #deleteRecursively} works in
+     * these cases. This method reads the server's feature flags before it sends the delete, so later requests may
+     * overtake the delete.
      *
      * @param znodesMax the most znodes to delete, including the given one
      * @return the path
@@ -353,11 +357,13 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Returns the children of a znode with their data and stats, and the names of those that this session may not read. Holds all of it in memory.
+     * Returns the children of a znode with their data and stats, and the names of the children that this session may
+     * not read. Holds the whole result in memory.
      *
-     * <p>This takes one request if the server announces ClickHouse Keeper's list with stat and data. If it does not, if a child is unreadable, or if
-     * the response exceeds a limit, the children are read with pipelined requests. The result is then not atomic, and omits children that are
-     * deleted in the meantime. In both cases, requests that the caller sends before the future completes may take effect first.
+     * <p>This takes one request if the server supports ClickHouse Keeper's "list with stat and data" operation. If the
+     * server does not, if a child is unreadable, or if the response exceeds a limit, the children are read with
+     * pipelined requests. The result is then not atomic, and omits children that are deleted in the meantime. In both
+     * cases, requests that the caller sends before the future completes may take effect first.
      */
     public CompletableFuture<ChildData> childrenWithData(String path) {
         return tryList(path, true, KeeperProtocol::childData)
@@ -367,10 +373,11 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Returns the children of a znode with their stats if one request can read them, or empty if the caller has to use {@link #children}. The result
-     * is empty if the server does not announce ClickHouse Keeper's list with stat and data, if the znode or a child is unreadable, if the response
-     * exceeds a limit, or if the connection is lost after the request was sent. Requests that the caller sends before the future completes may take
-     * effect first.
+     * Returns the children of a znode with their stats if one request can read them, or empty if the caller has to use
+     * {@link #children}. The result is empty if the server does not support ClickHouse Keeper's "list with stat and
+     * data" operation, if the znode or a child is unreadable, if the response exceeds a limit, or if the connection is
+     * lost after the request was sent. Requests that the caller sends before the future completes may take effect
+     * first.
      */
     public CompletableFuture<Optional<ChildStats>> tryChildrenWithStats(String path) {
         return tryList(path, false, KeeperProtocol::childStats);
@@ -475,7 +482,7 @@ public final class Client implements AutoCloseable {
      * Removes this client's watches on a path and notifies their watchers. Fails with {@link ErrorCode#NO_WATCHER} if
      * there are none.
      *
-     * @param evenAlone whether to remove them locally if no server is connected
+     * @param evenAlone whether to remove the watches locally if no server is connected
      */
     public CompletableFuture<String> removeWatches(String path, WatchType type, boolean evenAlone) {
         String name = toServer(path);
@@ -534,8 +541,9 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Drains the connected server, which then closes and rejects all sessions that are not {@linkplain ClientOptions#ADMINISTRATIVE
-     * administrative}, or ends the draining. Requires a Zookit server and write permission on {@code /zookeeper/config}.
+     * Starts or stops draining the connected server. A drained server disconnects and rejects all clients whose
+     * sessions are not {@linkplain ClientOptions#ADMINISTRATIVE administrative}. Requires a Zookit server and write
+     * permission on {@code /zookeeper/config}.
      */
     public CompletableFuture<Boolean> drain(boolean draining) {
         return control(ControlRequest.DRAIN, draining ? 1 : 0);

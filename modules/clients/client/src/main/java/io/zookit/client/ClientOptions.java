@@ -10,7 +10,8 @@ import java.util.function.Consumer;
  * @param servers the connect string, {@code host:port,host:port/chroot}; the default port is 2181
  * @param sessionTimeout the requested session timeout; the servers may grant a different one
  * @param readOnly whether to use a read-only server until one with a quorum is found. A session created by a read-only
- *     server ends at that point; a session created by a quorum waits for the quorum
+ *     server ends when a server with a quorum is found; a session created by a quorum waits until a quorum is available
+ *     again
  * @param stateListener receives each change of the session state, on the callback thread
  * @param troubleListener receives the reasons why the client cannot connect, on the callback thread. Called once per
  *     outage, after all servers have been tried
@@ -24,8 +25,8 @@ public record ClientOptions(
         Consumer<String> troubleListener,
         Map<String, String> properties) {
     /**
-     * The property that, if {@code true}, requests an administrative session. A drained server, and a leader with {@code leaderServes=no}, accept
-     * only such sessions. It grants no permission.
+     * The property that, if {@code true}, requests an administrative session. A server that an operator has drained of
+     * clients, and a leader with {@code leaderServes=no}, accept only such sessions. The property grants no permission.
      */
     public static final String ADMINISTRATIVE = "zookit.client.administrative";
 

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class handles the lifecycle of a connection: handshake, SASL authentication, timeouts and disconnection.
  * {@link RequestDispatcher} handles the application's requests.
+ *
+ * <p>The session's <em>lease</em> is the period in which the session cannot have expired; see {@link SessionTimers}.
  */
 final class ClientSession {
-    /** The session's outlet for callbacks and warnings. */
+    /** Receives the session's callbacks and warnings. */
     interface Callbacks {
         /** Runs a step on the callback thread, after all earlier ones. */
         void later(Runnable step);
@@ -95,8 +97,8 @@ final class ClientSession {
     }
 
     /**
-     * Sets the listener for connection losses. It runs on the callback thread and receives the zxid up to which all
-     * events have arrived.
+     * Sets the listener for connection losses. The listener runs on the callback thread and receives the zxid up to
+     * which all events have arrived.
      */
     void onLoss(LongConsumer listener) {
         lossListener = listener;

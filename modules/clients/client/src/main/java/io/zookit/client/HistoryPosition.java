@@ -7,15 +7,15 @@ import io.zookit.wire.Xid;
  *
  * <p>After a reconnect, the client restores its watches with {@code setWatches} requests, and the server sends the
  * events that each request's watches have missed. Until the last of these requests completes, some events may still be
- * missing, so the second zxid does not advance. If the connection is lost in the meantime, the client sends the same
- * zxid to the next server, and a watcher may receive a duplicate event.
+ * missing, so the zxid up to which all events have arrived does not advance. If the connection is lost in the meantime,
+ * the client sends that unchanged zxid to the next server, and a watcher may receive a duplicate event.
  */
 final class HistoryPosition {
     /** The highest zxid received. */
     private long seen;
     /**
      * All events up to this zxid have arrived. A response advances this field to the response's zxid. An event advances
-     * it only to the zxid before the event's, because more events of the same transaction may follow.
+     * it only to the event's zxid minus one, because more events of the same transaction may follow.
      */
     private long settled;
     /** The value that {@code settled} takes once all watches are restored. */

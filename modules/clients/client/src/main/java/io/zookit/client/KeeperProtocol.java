@@ -19,7 +19,8 @@ import java.util.Set;
  * <p>Keeper closes the connection when it receives this client's protocol version. A closed connection does not
  * identify Keeper, because other servers also close connections, for example during an election. Until a handshake
  * succeeds, every third attempt therefore uses version 0, which Keeper accepts. If such an attempt reaches a server
- * that is not Keeper, the client reconnects with its normal version to keep Zookit's protocol extensions.
+ * that is not Keeper, the client reconnects with its normal version so that it can still use Zookit's protocol
+ * extensions.
  */
 final class KeeperProtocol {
 

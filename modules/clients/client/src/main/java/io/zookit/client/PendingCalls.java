@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingCalls {
     /**
-     * A request that was the oldest outstanding request during this many connection losses is assumed to be their
-     * cause.
+     * If one request was the oldest outstanding request during this many connection losses, that request is assumed to
+     * cause the losses.
      */
     private static final int LOSSES_MAX = 3;
 
@@ -66,8 +66,8 @@ final class PendingCalls {
     }
 
     /**
-     * Handles a connection loss. Outstanding reads wait for the next connection, unless a write was sent after them:
-     * requests must take effect in the order sent, and that write may have been executed.
+     * Handles a connection loss. Outstanding reads wait for the next connection, unless a write was sent after those
+     * reads: requests must take effect in the order sent, and that write may have been executed.
      *
      * @param connectionDeadline the deadline for getting the next connection
      * @return the requests that fail, in order
@@ -122,7 +122,8 @@ final class PendingCalls {
     }
 
     /**
-     * Marks the pending requests that would register the removed watcher, so that their responses do not register it.
+     * Marks the pending requests that would register the removed watcher, so that their responses do not register that
+     * watcher.
      */
     void undo(Call.WatcherRemoval watcherRemoval) {
         watching(watcherRemoval.type(), watcherRemoval.path())

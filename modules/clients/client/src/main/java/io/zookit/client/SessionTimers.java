@@ -15,7 +15,7 @@ final class SessionTimers {
     private int timeout;
     /**
      * The shortest timeout granted so far. Members may grant different timeouts, and a new leader may apply any of
-     * them.
+     * those timeouts.
      */
     private int shortestGranted = Integer.MAX_VALUE;
     /** When the current connection was opened or last delivered a frame. */
@@ -78,7 +78,7 @@ final class SessionTimers {
 
     /**
      * Returns the time of the next ping, which is halfway through the lease. Requests that fail or are still
-     * outstanding do not postpone the ping, because they do not renew the lease.
+     * outstanding do not postpone the ping, because such requests do not renew the lease.
      */
     long nextPing() {
         return Math.max(leaseStart, lastPing) + twoThirds(shortestGranted) / 2;

@@ -70,7 +70,8 @@ final class SocketDriver implements Runnable {
 
     /**
      * @param security the TLS and SASL configuration
-     * @param timeout the session timeout in milliseconds; divided among the addresses to give the connect timeout
+     * @param timeout the session timeout in milliseconds; the connect timeout is this value divided by the number of
+     *     addresses
      * @param responseBytesMax the maximum response size
      */
     SocketDriver(

@@ -72,7 +72,7 @@ public final class SteppedClient {
      * Returns a {@link Client} that uses this session, so that a simulation can run code such as the recipes. Call this once at most, and open change
      * streams only through the returned client afterwards. Its {@link Client#close} does not wait.
      *
-     * @param environment its clock must be the one whose milliseconds are passed to this object
+     * @param environment its clock must be the clock that supplies the times passed to this object
      * @param executor runs each task later, in order, on the thread that drives this object. A task may produce output
      */
     public Client asClient(ClientEnvironment environment, Executor executor) {
@@ -97,7 +97,7 @@ public final class SteppedClient {
 
             @Override
             public void awaitTermination(long timeoutMillis) {
-                // There are no threads.
+                // There is nothing to wait for, because a stepped client has no threads.
             }
         });
     }

@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that a change stream sends. Each is tied to the current connection and fails if that is lost. */
+/**
+ * The requests that a change stream sends. Each is tied to the current connection and fails if that connection is lost.
+ */
 interface StreamRequests {
     /**
      * One batch of replayed changes.

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class TreeComparison {
     /** The maximum number of requests in flight. */
     private static final int IN_FLIGHT_MAX = 32;
-    /** A znode whose read was in flight during this many consecutive connection losses is assumed to be their cause. */
+    /**
+     * If the read of one znode was in flight during this many consecutive connection losses, that read is assumed to
+     * cause the losses.
+     */
     private static final int LOSSES_MAX = 10;
 
     private final Consumer<WatchEvent> listener;
@@ -130,8 +133,8 @@ final class TreeComparison {
         switch (change.type()) {
             case CREATED -> known.put(path, change.zxid(), change.zxid());
             case DELETED -> {
-                // Also report the known descendants as deleted. Their own events may have been ignored because their
-                // reads were pending.
+                // Also report the known descendants as deleted. Deletion events for those descendants may have been
+                // ignored while reads of them were pending.
                 for (String removed : known.remove(path)) {
                     if (!removed.equals(path)) {
                         report(WatchEvent.Type.DELETED, removed, WatchEvent.NO_ZXID);
@@ -215,8 +218,8 @@ final class TreeComparison {
         } else {
             changed(path, stat, before == null ? deliveredUpTo : before.mzxid());
         }
-        // Make the listener list the children again. It may hold children that the stream has never seen, including the
-        // children of an earlier znode at this path.
+        // Make the listener list the children again. The listener may hold children that the stream has never seen,
+        // including the children of an earlier znode at this path.
         if (!complete && (isNew || (before == null && stat.pzxid() > deliveredUpTo))) {
             report(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
         }

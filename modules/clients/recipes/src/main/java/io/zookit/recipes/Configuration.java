@@ -31,7 +31,8 @@ public final class Configuration implements AutoCloseable {
     }
 
     /**
-     * Follows a configuration until it is closed. Both listeners run on the client's callback thread, one call at a time.
+     * Follows a configuration until the returned object is closed. Both listeners run on the client's callback thread,
+     * one call at a time.
      *
      * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
      *     receive only the last
@@ -78,8 +79,8 @@ public final class Configuration implements AutoCloseable {
                     continue;
                 }
                 // The znode holds the wanted bytes, but another client may have written them, as when both clients
-                // increment a counter. Report success only if applying the change again has no effect, because it then
-                // does not matter which client wrote the value.
+                // increment a counter. Report success only if applying the change again has no effect, because in that
+                // case it does not matter which client wrote the value.
                 if (writes == 1 && Arrays.equals(change.apply(now.bytes()), wanted)) {
                     return version + 1;
                 }

@@ -47,7 +47,7 @@ public final class Group implements AutoCloseable {
                 failed);
     }
 
-    /** A member until it is closed. */
+    /** A membership in the group, which lasts until this object is closed. */
     public static final class Member implements AutoCloseable {
         private final Client client;
         private final String path;
@@ -122,7 +122,8 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Follows the membership until it is closed. Both listeners run on the client's callback thread, one call at a time.
+     * Follows the membership until the returned group is closed. Both listeners run on the client's callback thread,
+     * one call at a time.
      *
      * @param listener receives all members with their texts before this method returns, and again after members join or leave, in order
      * @param failed receives the failure that ends the subscription
@@ -149,8 +150,8 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Handles a missing group znode: watches for its creation, and returns no members unless it exists again. Servers
-     * delete that znode some time after the last member has left, and the next member to join creates it again.
+     * Handles a missing group znode: watches for its creation, and returns no members unless the znode exists again.
+     * Servers delete that znode some time after the last member has left, and the next member to join creates it again.
      */
     private static CompletableFuture<SortedMap<String, String>> readWithoutGroup(
             Client client, String path, Consumer<WatchEvent> watcher) {

@@ -22,10 +22,11 @@ import java.util.regex.Pattern;
  */
 public final class Lock implements AutoCloseable {
     /**
-     * Other libraries recognize a contender by the text directly before the sequence number, and each expects a different text. A contender
-     * therefore creates three znodes in one transaction: for Curator's mutex, for kazoo, and for Curator's read-write lock. Each library orders the
-     * znode meant for it correctly. kazoo skips the other two, and Curator sorts them last because they start with a letter. Earlier releases of
-     * this class use only the prefix and the number.
+     * Other libraries recognize a contender by the text that directly precedes the sequence number in its znode name,
+     * and each library expects a different text. A contender therefore creates three znodes in one transaction: for
+     * Curator's mutex, for kazoo, and for Curator's read-write lock. Each library sorts its own znode into the correct
+     * position. kazoo skips the other two znodes, and Curator sorts them last because their names start with a letter.
+     * Earlier releases of this class use only the prefix and the number.
      */
     private enum Mode {
         EXCLUSIVE("write-", "lock-", "__lock__", "__WRIT__"),

@@ -108,8 +108,9 @@ final class Requests {
     }
 
     /**
-     * Creates ephemeral sequential znodes in one transaction, exactly once. Their names contain a unique id, by which they are found after a lost
-     * response. If this method throws, any znodes it created are deleted in the background.
+     * Creates ephemeral sequential znodes in one transaction, exactly once. The znode names contain a unique id, by
+     * which this method finds the znodes after a lost response. If this method throws, any znodes it created are
+     * deleted in the background.
      *
      * @param prefix the start of every name
      * @param suffixes for each znode, the text between the id and the sequence number

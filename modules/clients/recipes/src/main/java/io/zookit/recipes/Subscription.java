@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a value, and reads it again after each change, until it is closed or the session ends. Each read sets the next watch, so the last change is
- * never missed; intermediate values may be skipped.
+ * Reads a value, and reads it again after each change, until the subscription is closed or the session ends. Each read
+ * sets the next watch, so the last change is never missed; intermediate values may be skipped.
  *
  * <p>The listener is called serially and in order. Only one read is in flight at a time, so a later read cannot
  * overtake one that needs several requests. Every read is started from the client's callback thread. This ensures that
@@ -25,7 +25,7 @@ final class Subscription<T> implements AutoCloseable {
     private final Function<Consumer<WatchEvent>, CompletableFuture<T>> reader;
     private final Consumer<T> listener;
     private final Consumer<ClientException> failed;
-    /** One instance for all reads, so that the client registers it once. */
+    /** One watcher instance for all reads, so that the client registers the watcher only once. */
     private final Consumer<WatchEvent> watcher = this::changed;
 
     private final Consumer<SessionState> sessionListener = this::sessionChanged;

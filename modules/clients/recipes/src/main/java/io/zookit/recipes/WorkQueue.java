@@ -42,8 +42,9 @@ public final class WorkQueue {
     /**
      * Appends an item. If this method returns, the item was stored exactly once.
      *
-     * @throws ClientException if the item was not stored, or, with {@link ClientException#mayHaveHappened}, if the outcome is unknown. {@code
-     *     NODE_EXISTS} means that the parent's sequence counter is behind its children, as after a copy that did not preserve the counter
+     * @throws ClientException if the item was not stored, or, with {@link ClientException#mayHaveHappened}, if the
+     *     outcome is unknown. {@code NODE_EXISTS} means that the parent's sequence counter is lower than the numbers of
+     *     its existing children, for example because the queue was copied without its counter
      */
     public void put(byte @Nullable [] data) {
         // After a lost response, the marker shows whether the item was stored. The item's znode cannot show that,
@@ -111,7 +112,10 @@ public final class WorkQueue {
         }
     }
 
-    /** Lists and watches the children. Recreates the parent, which servers remove some time after the last item. */
+    /**
+     * Lists and watches the children. Recreates the parent if it is missing, because servers delete the parent some
+     * time after its last item is removed.
+     */
     private List<String> names(ChangeSignal signal, Requests requests) {
         while (true) {
             Optional<Children> children = requests.ifExists(() -> client.children(path, signal.watcher(path)));
@@ -206,7 +210,8 @@ public final class WorkQueue {
          * Completes the item and removes it from the queue.
          *
          * @return false if this consumer no longer holds the item: the session has ended, or the item was closed or completed before
-         * @throws ClientException with {@link ClientException#mayHaveHappened} if the outcome is unknown. Another call may still determine it
+         * @throws ClientException with {@link ClientException#mayHaveHappened} if the outcome is unknown. Another call
+         *     may still determine the outcome
          */
         public boolean done() {
             Requests requests = Requests.of(client);

@@ -158,7 +158,7 @@ final class TlsWire implements Wire {
         return count == 0 && ended ? -1 : count;
     }
 
-    /** Handles post-handshake messages: the server may request a key update at any time. */
+    /** Handles post-handshake messages: the server may request a TLS key update at any time. */
     private void continueHandshake() throws IOException {
         if (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
             runTasks();
