@@ -12,10 +12,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the captured znodes to the backup file, and rereads the stat of each znode to validate it. ACL changes trigger
- * no watch event, but an unchanged ACL version proves that the saved ACL was current at the backup's zxid. A znode that
- * was deleted after that zxid cannot be checked, and keeps the ACL that was read. The stat also reveals children that
- * no watch event reported.
+ * Writes the captured znodes to the backup file, and rereads the stat of each znode to validate the captured state. ACL
+ * changes trigger no watch event, but an unchanged ACL version proves that the saved ACL was current at the backup's
+ * zxid. A znode that was deleted after that zxid cannot be checked, and keeps the ACL that was read. The stat also
+ * reveals children that no watch event reported.
  */
 final class BackupFileAssembler {
     private static final int REQUESTS_MAX = 20;
@@ -59,7 +59,10 @@ final class BackupFileAssembler {
     private final Listener done;
 
     private final ZnodeSpool.ScanCursor first;
-    /** The paths of the changed znodes that were already written, using a later read in place of the initial scan's. */
+    /**
+     * The paths of the changed znodes that have already been written to the file. For these, a later read replaced the
+     * read from the initial scan.
+     */
     private final Set<String> placed = new HashSet<>();
     /** The remaining changed znodes, written after the initial scan. */
     private @Nullable Iterator<String> others;

@@ -35,7 +35,8 @@ interface BackupSource {
     /**
      * The children of a znode.
      *
-     * @param stats the stat of every child, or empty if the server did not return them. If it did, every child is readable
+     * @param stats the stat of every child, or empty if the server did not return them. If the server returned stats,
+     *     every child is readable
      */
     record Listing(Collection<String> names, Map<String, Stat> stats) {
         /** Returns the names without those that are known to be ephemeral. */

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each watch event updates this class, whereas a {@link ConsistentCut} preserves the state at one zxid. Tracking can
  * be paused while the backup file is written. Events are then merged per path and applied when tracking resumes.
+ *
+ * <p>A <em>candidate</em> is a {@link ConsistentCut} that may become the backup's state. The znodes that a candidate
+ * lacks must still be read.
  */
 final class ChangedZnodes {
     /** The number of frequently changing znodes that are tracked. */
@@ -73,7 +76,7 @@ final class ChangedZnodes {
             return state == State.PRESENT && acl(seen) != null && mzxid == seen.mzxid();
         }
 
-        /** Returns its last known data length, or an estimate. */
+        /** Returns the znode's last known data length, or an estimate. */
         int likelyBytes() {
             return dataBytes;
         }
@@ -141,8 +144,8 @@ final class ChangedZnodes {
     }
 
     /**
-     * Saves a znode's current state in each candidate cut before the state changes. If the znode was created or
-     * deleted, invalidates the candidates that still needed to read it.
+     * Saves a znode's current state in each candidate before the state changes. If the znode was created or deleted,
+     * invalidates the candidates that still lack a read of that znode.
      */
     private void changing(String path, @Nullable Entry entry, boolean replaced) {
         for (ConsistentCut cut : candidates) {

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Watch events report which znodes have changed, and those znodes are read again in rounds. Each round is one
  * multiRead, so its results belong to a single zxid, which becomes a candidate. A candidate is incomplete if some znode
- * had changed by that zxid but was not read in the round. A later round can fill this gap if the znode has not changed
- * again. The first complete candidate is the result ({@link ConsistentCut}). Frequently changing znodes are read in
- * every round, so they leave no gaps.
+ * had changed by that zxid but was not read in the round. A later round can supply that znode's state if the znode has
+ * not changed again. The first complete candidate is the result ({@link ConsistentCut}). Frequently changing znodes are
+ * read in every round, so no candidate lacks them.
  *
- * <p>If a znode is deleted before it is read, all candidates at which it existed are discarded. To make this rare,
+ * <p>If a znode is deleted before it is read, all candidates at whose zxid it existed are discarded. To make this rare,
  * several evenly spaced rounds are in flight at once, so that a znode is read soon after it changes.
  */
 final class ConsistentCutFinder {
@@ -109,7 +109,7 @@ final class ConsistentCutFinder {
         long bytes = add(changed.unread(), requested, 0, selected);
         long all = add(changed.busy(), Set.of(), bytes, selected);
         requested.addAll(selected);
-        // If nothing has changed, read the top just to get a zxid.
+        // If nothing has changed, read the root of the subtree just to get a zxid.
         List<String> paths = selected.isEmpty() ? List.of(top) : List.copyOf(selected);
         Map<String, AccessList> lists = new HashMap<>();
         for (String path : paths) {
@@ -218,8 +218,8 @@ final class ConsistentCutFinder {
         }
         ZnodeRead reading = ZnodeRead.of(path, data, acl);
         long offset = spool.addLater(reading);
-        // ACL changes trigger no event, so a newly read ACL is known to be valid for earlier zxids only if its version
-        // is still 0.
+        // ACL changes trigger no event, so a newly read ACL is known to be valid for earlier zxids only if the ACL
+        // version is still 0.
         boolean aclIsOld = known != null || data.stat().aversion() == 0;
         for (ConsistentCut cut : changed.candidates()) {
             if (cut.misses(path)) {

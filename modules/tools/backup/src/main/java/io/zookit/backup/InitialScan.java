@@ -26,7 +26,7 @@ final class InitialScan {
     private static final long MULTI_READ_BYTES_MAX = 1024 * 1024;
     /** The maximum number of pending getChildren requests. */
     private static final int LISTS_MAX = 50;
-    /** No more znodes are read while this many wait to be listed. */
+    /** No more znodes are read while this many parent znodes are waiting for their children to be listed. */
     private static final int PARENTS_MAX = 1_000;
 
     /** Receives the results. */
@@ -225,8 +225,8 @@ final class InitialScan {
             lists--;
             pathChars -= path.length();
             if (children != null) {
-                // Skip ephemeral children as if they did not exist. If a persistent znode later replaces one, a watch
-                // event reports the creation.
+                // Skip ephemeral children as if they did not exist. If a persistent znode later replaces an ephemeral
+                // child, a watch event reports the creation.
                 names.push(new Names(link, children.withoutEphemerals()));
             }
             advance();

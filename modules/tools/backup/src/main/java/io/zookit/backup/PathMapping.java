@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param place the path to which {@code top} is restored
  * @param only the root of the subtree to restore
  * @param whole whether {@code /zookeeper} in the backup is the servers' system subtree
- * @param withQuotas whether quotas are restored. They refer to absolute paths, so this requires restoring to the original location.
+ * @param withQuotas whether quotas are restored. Quotas refer to absolute paths, so they can be restored only to the
+ *     original location.
  */
 record PathMapping(String top, String place, String only, boolean whole, boolean withQuotas) {
     private static final String INNER = ZnodePath.ZOOKEEPER + "/";

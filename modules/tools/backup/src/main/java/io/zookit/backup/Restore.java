@@ -120,9 +120,10 @@ public final class Restore {
                 counters.raise(written);
                 versions.raise(written);
             });
-            // Restore quotas last, because a full quota would reject even the temporary children.
+            // Restore quotas last, because an exhausted quota would reject even the temporary children that are created
+            // to advance sequence counters.
             inBatches(true, this::write);
-            // The root's ACL comes last, because it may deny these credentials any further write.
+            // The root's ACL comes last, because that ACL may deny this session's credentials any further write.
             if (root != null && options.withAcls()) {
                 transactions.setAcls(List.of(creation(new MappedZnode(ZnodePath.ROOT, root))));
             }
@@ -248,8 +249,8 @@ public final class Restore {
         }
 
         /**
-         * Deletes and re-creates a quota's usage znode to make the servers recount the usage. They count it only when
-         * that znode is created, and afterwards adjust it incrementally.
+         * Deletes and re-creates a quota's usage znode to make the servers recount the usage. Servers count the usage
+         * only when that znode is created, and afterwards adjust the usage incrementally.
          */
         private void recount(MappedZnode usage) {
             List<Acl> acl = options.withAcls()

@@ -95,7 +95,7 @@ public final class SubtreeRestore implements AutoCloseable {
      */
     public List<String> run(Source source, Mode mode, boolean dryRun, BiConsumer<Action, String> steps) {
         try {
-            // The connected server may lag behind the one whose history was read.
+            // The connected server may lag behind the server from whose history the earlier state was read.
             Client.await(target.client().sync(ZnodePath.ROOT));
             return new Run(source, mode, dryRun, steps).restore();
         } catch (ClientException failure) {
@@ -157,7 +157,7 @@ public final class SubtreeRestore implements AutoCloseable {
                 newer.forEachChildFirst((path, deletable) -> newer(path, deletable && mode == Mode.MIRROR));
                 transactions.finish();
             }
-            // Creating a child advances its parent's sequence counter, so the counters are adjusted last.
+            // Creating a child advances its parent's sequence counter, so the sequence counters are adjusted last.
             CounterAdvance counters = new CounterAdvance(target, transactions, COUNTER_CHILDREN_MAX);
             if (!dryRun) {
                 batches.forEach(batch -> counters.raise(batch.stream()

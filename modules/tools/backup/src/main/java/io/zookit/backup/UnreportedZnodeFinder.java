@@ -17,13 +17,14 @@ import java.util.List;
  * servers return the stat, which shows whether the znode existed at the backup's zxid. A znode that has already been
  * deleted again cannot be detected.
  *
- * <p>If the list includes the stats, they replace the {@code exists} requests. It includes none if a child is unreadable.
+ * <p>If the child list includes the children's stats, no {@code exists} requests are needed. The list includes no stats
+ * if any child is unreadable.
  */
 final class UnreportedZnodeFinder {
     private static final int REQUESTS_MAX = 100;
     /** The maximum number of child lists held in memory. */
     private static final int LISTS_MAX = 10;
-    /** No more znodes are checked while this many parents wait to be listed. */
+    /** No more znodes are checked while this many parent znodes are waiting for their children to be listed. */
     private static final int PARENTS_MAX = 1_000;
 
     private record Parent(String path, long listedZxid, int children) {}

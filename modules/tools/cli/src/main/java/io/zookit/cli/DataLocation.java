@@ -171,7 +171,7 @@ record DataLocation(String text, Config config) {
 
     /**
      * Returns whether a directory named after this storage exists. For a server that has not written a transaction yet,
-     * that directory is the only sign of the storage.
+     * that directory is the only evidence of which storage the server uses.
      */
     boolean hasFolder() {
         for (Path directory : directories()) {
@@ -203,8 +203,8 @@ record DataLocation(String text, Config config) {
     }
 
     /**
-     * An open storage whose new files can be removed again. On a normal close, they are assigned to the owner of their
-     * directory.
+     * An open storage whose new files can be removed again. On a normal close, the owner of each new file is set to the
+     * owner of its directory.
      */
     record Opened(Storage storage, CreatedFiles newcomers) implements AutoCloseable {
         boolean isEmpty() {

@@ -86,7 +86,9 @@ final class EnsembleAccess {
                 Stream.concat(servers.stream(), Stream.of(other)).distinct().toList());
     }
 
-    /** Collects the status until it meets a condition or the time is up, and returns the last one. */
+    /**
+     * Collects the status repeatedly until it meets a condition or the timeout elapses, and returns the last status.
+     */
     EnsembleStatus await(Duration timeout, Predicate<EnsembleStatus> condition) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (true) {
@@ -107,7 +109,8 @@ final class EnsembleAccess {
                 .withSessionTimeout(SESSION_TIMEOUT)
                 .withProperties(properties));
         for (Connection.Credentials each : connection.credentials()) {
-            // A rejection ends the session, so the next request reports it.
+            // Do not wait for the result. Rejected credentials end the session, so the next request reports the
+            // failure.
             var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));
         }
         return client;

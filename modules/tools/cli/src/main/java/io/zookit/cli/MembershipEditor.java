@@ -84,7 +84,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     private EnsembleStatus giveVote(EnsembleStatus before, long id, UnaryOperator<EnsembleConfig> grouping)
             throws InterruptedException {
         EnsembleStatus status = before;
-        // Validate first, so that a missing group is reported before the wait for the observer to catch up.
+        // Validate first, so that a missing group is reported without first waiting for the observer to catch up.
         promoted(status, id, grouping);
         if (!force && !hasCaughtUp(status, id)) {
             out.println("Waiting for server " + id + " to catch up.");
@@ -184,7 +184,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
 
     /**
      * Returns the addresses of serving members to which the request can be sent. Prefers the addresses that the user
-     * has given, because the credentials may be valid only there.
+     * has given, because the credentials may be valid only at those addresses.
      */
     private List<Endpoint> entryPoints(EnsembleStatus status) {
         List<Endpoint> serving = status.members().stream()

@@ -25,7 +25,7 @@ public final class Main {
     static final int EXIT_FAILED = 1;
     static final int EXIT_UNKNOWN_COMMAND = 127;
 
-    /** Set by the script if standard input is a terminal. */
+    /** Set by the launch script if standard input is a terminal. */
     private static final String PROMPT_PROPERTY = "zookit.prompt";
 
     /** Set by the script: whether standard output is a terminal. */
@@ -247,7 +247,7 @@ public final class Main {
                 case "-r" -> options.withReadOnly(true);
                 case "-client-configuration" ->
                     options.withProperties(ClientConfiguration.read(value(option, words), properties));
-                // Commands wait for the connection anyway.
+                // Ignore this option, because commands always wait for the connection.
                 case "-waitforconnection" -> options;
                 default ->
                     throw CommandException.failed(

@@ -253,8 +253,8 @@ final class Shell implements AutoCloseable {
     private void changed(SessionState next) {
         state = next;
         if (closing && next == SessionState.CLOSED) {
-            // Do not print the event for closing, because scripts read the result of their last command from the last
-            // line of output.
+            // Do not print the event for closing the session, because scripts read the result of their last command
+            // from the last line of output.
             return;
         }
         printEvent(
@@ -299,7 +299,7 @@ final class Shell implements AutoCloseable {
                         + history().size() + "] ");
     }
 
-    /** Sets the confirmation prompt for large deletions. Without one, they proceed unconfirmed. */
+    /** Sets the confirmation prompt for large deletions. Without a prompt, such deletions proceed unconfirmed. */
     void onConfirmation(Predicate<String> asking) {
         confirmation = asking;
     }

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * is created or deleted during the traversal may or may not be returned.
  *
  * <p>If the server can list children with their stats, a leaf needs no getChildren request, and data is read in
- * batches. The list does not supply the data, because its size would not be known in advance, and because the list does
- * not distinguish null from empty data. Wherever the list is unavailable, each child is read with its own requests.
+ * batches. The data is not requested as part of that list, because the size of the response would not be known in
+ * advance, and because the list does not distinguish null from empty data. Wherever such a list is unavailable, each
+ * child is read with its own requests.
  */
 final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private static final int PREFETCH_ZNODES = 200;
@@ -41,7 +42,7 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
     private static final int UNKNOWN_DATA_BYTES = 512 * 1024;
     /** The estimate for a child's name and stat. */
     private static final int CHILD_BYTES = 100;
-    /** The stats of more children than this are not held in memory. */
+    /** The maximum number of child stats held in memory. */
     private static final int CHILD_STATS_MAX = 100_000;
 
     /** The fields to read in addition to the stat and the children. */

@@ -69,7 +69,9 @@ final class TextFormats {
         return letters.toString();
     }
 
-    /** Returns whether a session owns a znode. Container and TTL znodes use the same field for special values. */
+    /**
+     * Returns whether a session owns a znode. Container and TTL znodes use the ephemeralOwner field for special values.
+     */
     static boolean isEphemeral(Stat stat) {
         long owner = stat.ephemeralOwner();
         return owner != 0 && owner != Long.MIN_VALUE && owner >>> TTL_SHIFT != TTL_MARK;

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 
 /**
  * A rolling migration from Apache ZooKeeper to Zookit, or back, that replaces one ensemble member at a time. A member
- * is stopped only when all members are serving, so that the others keep a quorum. Its replacement is complete when the
- * new server has caught up and the clients have reconnected.
+ * is stopped only when all members are serving, so that the others keep a quorum. The replacement of a member is
+ * complete when the new server has caught up and the clients have reconnected.
  *
  * <p>Progress is derived from the members' status, so a new run resumes in either direction. A run that is aborted
  * between stopping and starting a member leaves that member down, and the next run offers to start the member.
@@ -126,8 +126,8 @@ final class Takeover {
     }
 
     /**
-     * Offers to start each member that is not serving. An aborted run may have left it down, and only the operator
-     * knows which kind of server has its newest data.
+     * Offers to start each member that is not serving. An aborted run may have left such a member down, and only the
+     * operator knows which kind of server (Apache ZooKeeper or Zookit) has that member's newest data.
      *
      * @return whether at least one member was started and none remains down
      */
@@ -229,8 +229,8 @@ final class Takeover {
     }
 
     /**
-     * Waits until 90% of the earlier connections are back. Clients reconnect to other members, but some may have
-     * exited.
+     * Waits until 90% of the earlier number of client connections is reached again. Clients reconnect to other members,
+     * but some clients may have exited.
      */
     private boolean clientsAreBack(int before) {
         try {
@@ -284,8 +284,8 @@ final class Takeover {
             return true;
         }
         try {
-            // Stop the other kind of server, because it may still be starting. The stop command is harmless if that
-            // server is not running.
+            // Stop the other kind of server, because that server may still be starting. The stop command is harmless if
+            // that server is not running.
             site.run(Action.STOP, kind.other(), place);
             // Wait for the stop, because two servers running on the same data would corrupt it.
             await(place + " has stopped", each -> each.report(place).isEmpty());
