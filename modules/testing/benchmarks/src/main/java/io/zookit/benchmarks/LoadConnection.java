@@ -157,7 +157,10 @@ final class LoadConnection {
         return REPLY_HEADER_BYTES + workload.at(xid - firstXid).replyBodyBytes(valueBytes);
     }
 
-    /** Validates only the header, so that a wrong length fails immediately instead of causing a wait. */
+    /**
+     * Validates only the response header. A wrong length then fails immediately, and the driver does not wait for bytes
+     * that never arrive.
+     */
     private void check(int start, int replyBytes) throws ProtocolException {
         int length = input.getInt(start);
         int xid = input.getInt(start + LENGTH_BYTES);

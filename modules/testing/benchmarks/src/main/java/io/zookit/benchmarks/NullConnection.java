@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client or quorum connection of the null server. Splits the input into frames and batches the output. The response
- * to a write is encoded at once, but that response and all later output are held back until the write is committed. Not
- * thread-safe.
+ * A client or quorum connection of the null server, the minimal server that benchmarks use as a baseline. Splits the
+ * input into frames and batches the output. The response to a write is encoded at once, but that response and all later
+ * output are held back until the write is committed. Not thread-safe.
  */
 final class NullConnection {
     static final int MAX_FRAME_BYTES = 1 << 20;

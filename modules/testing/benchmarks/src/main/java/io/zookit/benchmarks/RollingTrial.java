@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Measures a rolling restart of three servers in descending order of server id, as in a Kubernetes StatefulSet. It
  * reports how long no write is acknowledged and how many sessions are lost. Clients write repeatedly. After a
- * disconnect, a client resumes on the next server after a random delay of up to a second, like ZooKeeper's Java client.
+ * disconnect, a client resumes its session on the next server after a random delay of up to a second, like ZooKeeper's
+ * Java client.
  */
 final class RollingTrial {
     private static final int MEMBERS = 3;

@@ -23,7 +23,7 @@ final class Members implements Servers {
     /**
      * Creates the members without starting them. If one cannot be created, the others are closed.
      *
-     * @param network the network between the members, which is closed with them
+     * @param network the network between the members, which is closed when the members are closed
      * @param count the number of members; ids start at 1
      * @param settings the {@code zoo.cfg} keys and values for all members, without the server lines
      * @param own the plugins that the test supplies

@@ -113,7 +113,7 @@ final class ClientProcess implements ClientEnvironment {
         }
     }
 
-    /** Breaks the current connection, which loses any suffix of the packets in flight. */
+    /** Breaks the current connection, which loses an arbitrary suffix of the packets in flight. */
     void cut() {
         if (socket != null) {
             socket.connection.cut(chance);
@@ -232,7 +232,7 @@ final class ClientProcess implements ClientEnvironment {
         socket = opened;
         opened.connection.dialerHears(opened);
         // Use the client number for which the simulated servers send raw protocol bytes, because the production client
-        // decodes them itself.
+        // decodes those bytes itself.
         process.enter(() -> process.replica().accept(FollowingClient.NUMBER, opened.connection));
         session.connected(nowMillis());
         post(timeoutMillis * 1_000L / 2, () -> {

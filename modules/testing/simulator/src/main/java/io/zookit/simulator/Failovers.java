@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * before {@code syncLimit} expires (invariant L10).
  */
 public final class Failovers {
-    /** The first seed whose servers have heartbeats. Lower seeds run like members without the extension, so recorded seeds keep their traces. */
+    /**
+     * The first seed whose servers use the heartbeat extension. With lower seeds, servers run without that extension,
+     * so recorded seeds keep their traces.
+     */
     public static final long FIRST_SEED = 100_000_000;
 
     private static final int HEARTBEAT_TIMEOUT_MILLIS = 210;
@@ -85,7 +88,7 @@ public final class Failovers {
     }
 
     /**
-     * Freezes or isolates the leader of an ensemble in which all servers serve, and lets it return.
+     * Freezes or isolates the leader while all servers are serving, and later lets that leader rejoin.
      *
      * @param runFor advances the simulation by a number of microseconds
      */

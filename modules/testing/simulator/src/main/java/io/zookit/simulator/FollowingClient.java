@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the newest committed zxid (which its server may not have applied yet), or a zxid that this ensemble never committed.
  */
 final class FollowingClient {
-    /** The client number that identifies it to the servers. */
+    /** The client number that identifies this client to the servers. */
     static final int NUMBER = 105;
 
     private static final int PERCENT = 20;
@@ -218,7 +218,7 @@ final class FollowingClient {
         }
     }
 
-    /** Runs a check and preserves its failure, because the stream catches the exceptions of its listeners. */
+    /** Runs a check and saves any failure of the check, because the stream catches the exceptions of its listeners. */
     private void check(Runnable rule) {
         try {
             rule.run();

@@ -36,7 +36,7 @@ final class Nemesis {
         chance = world.chance.named("nemesis");
         losses = world.chance.named("losses");
         faults = new ArrayList<>(world.options.faults());
-        // These faults have their own random streams and schedules, so that they do not affect the others.
+        // These faults have their own random streams and schedules, so that they do not affect the other faults.
         faults.remove(Fault.RECONFIG);
         faults.remove(Fault.STRANDED_REQUESTS);
         loses = faults.remove(Fault.WIPE) && world.options.voters() >= 3;
@@ -98,8 +98,8 @@ final class Nemesis {
 
     /**
      * Erases a server's data. The wiped server's vote is most dangerous when few other servers have a transaction that
-     * it lost. To create that case, this method sometimes isolates another server first, and then slows that server's
-     * links so that it catches up late.
+     * the wiped server lost. To create that case, this method sometimes isolates another server first, and then slows
+     * that server's links so that it catches up late.
      */
     private void wipe(SimulatedServer victim) {
         SimulatedServer behind = losses.of(world.servers);

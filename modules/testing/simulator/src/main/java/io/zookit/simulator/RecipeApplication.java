@@ -41,7 +41,10 @@ final class RecipeApplication {
     private static final String ELECTION = "/recipes/election";
     private static final String NUMBERS = "/recipes/numbers";
     private static final String CONFIGURATION = "/recipes/configuration";
-    /** A queue whose sequence counter is behind its items, as after a copy. */
+    /**
+     * A queue whose sequence counter is lower than the numbers of its items, as if the queue had been copied without
+     * its counter.
+     */
     private static final String COPIED_QUEUE = "/recipes/copied";
 
     private static final int OVERSIZED_SENDS_MAX = 5;
@@ -291,7 +294,8 @@ final class RecipeApplication {
 
     /**
      * Registers a holder with the checker and simulates work while it holds the resource. The holder stays registered
-     * until the next call, so that the checker can verify that it is no longer certain after the release.
+     * until the next call, so that the checker can verify that the holder's {@code isCertain()} returns false after the
+     * release.
      */
     private void work(Holder next) {
         if (holder != null) {

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A simulated server process, from startup until it stops. It runs the production request pipeline and ZAB
  * implementation on the simulated network, disk and clock. It handles one event at a time, and none while it is paused.
+ *
+ * <p>The <em>member</em> is the process's ZAB implementation. A <em>cycle</em> is one pass of the pipeline or of the
+ * member over its pending work.
  */
 final class ServerProcess implements StorageListener {
     private static final long WAKE_MILLIS_MAX = 40;
@@ -195,8 +198,8 @@ final class ServerProcess implements StorageListener {
     }
 
     /**
-     * Returns the newest zxid before the last written batch. The last batch is excluded because the storage may have no
-     * record that it was ever durable.
+     * Returns the newest zxid that precedes the log batch written last. The last batch is excluded because the storage
+     * may have no record that it was ever durable.
      */
     long settledZxid() {
         return settledZxid;
@@ -212,7 +215,9 @@ final class ServerProcess implements StorageListener {
         settledZxid = 0;
     }
 
-    /** Called after a truncation. Once it has reached the disk, newer transactions must be gone. */
+    /**
+     * Called after a truncation. Once the truncation has reached the disk, transactions after the zxid must be gone.
+     */
     @Override
     public void cutAfter(long zxid) {
         world.trace(server.id(), "cuts the log", zxid, 0);
@@ -256,7 +261,9 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** Delivers a result to the process. Results of disk tasks wait until their calls have reached the disk. */
+    /**
+     * Delivers a result to the process. Results of disk tasks wait until the tasks' file calls have reached the disk.
+     */
     void report(Runnable event) {
         if (disk.isWorking()) {
             disk.report(event);
@@ -285,7 +292,7 @@ final class ServerProcess implements StorageListener {
         }
     }
 
-    /** Runs pipeline work while the member waits for it. */
+    /** Runs pipeline work while the member waits for that work to finish. */
     void whileMemberWaits(Runnable work) {
         boolean before = memberWaits;
         memberWaits = true;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The zxid of a response never decreases, and a write is ordered after every state that an earlier response has shown.
  *   <li>The client has a private znode that no other client writes, so each response about it must match a sequential execution of the client's
  *       requests. The version exposes a write that executes twice or late, even if its value is overwritten.
- *   <li>Of the requests that were pending when a connection ended, a prefix executes, and it does so before any request of a later connection.
+ *   <li>If requests were pending when a connection ended, only a prefix of that sequence executes. That prefix executes
+ *       before any request of a later connection does.
  *   <li>A watch on the private znode fires before the response to the write that changes it.
  * </ul>
  */

@@ -40,10 +40,10 @@ final class SimulatedClient {
     private final int timeoutMillis;
     private final SessionOrderChecker order;
 
-    /** Whether it numbers its requests from 1 on each connection, as kazoo does. */
+    /** Whether the client numbers its requests from 1 on each connection, as kazoo does. */
     private final boolean restartsXids;
 
-    /** Whether it is idle most of the time. */
+    /** Whether the client is idle most of the time, like the holder of a lock. */
     private final boolean holdsLocks;
 
     private @Nullable Line line;
@@ -250,7 +250,10 @@ final class SimulatedClient {
         idleUntilMicros = world.agenda.nowMicros() + micros;
     }
 
-    /** Sends a write to its private znode now, if it is connected. */
+    /**
+     * Sends a write to the client's private znode, which no other client writes. Does nothing if the client is
+     * disconnected.
+     */
     void writePrivateZnode() {
         Line current = line;
         if (current != null && current.connected) {
@@ -258,7 +261,7 @@ final class SimulatedClient {
         }
     }
 
-    /** Returns the server of its established connection, or 0 if it has none. */
+    /** Returns the id of the server to which the client has an established connection, or 0 if there is none. */
     long server() {
         Line current = line;
         return current != null && current.connected ? current.server : 0;

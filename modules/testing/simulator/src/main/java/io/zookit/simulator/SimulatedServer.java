@@ -132,8 +132,8 @@ final class SimulatedServer implements ServerView {
     }
 
     /**
-     * The storage's clock. It may run faster than simulated time. To the storage, a small simulated log file then
-     * appears to take as long to fill as a real file a thousand times larger.
+     * The storage's clock. It may run faster than simulated time, so that the storage measures the same time to fill a
+     * small simulated log file as it would for a real file that is a thousand times larger.
      */
     private record StorageClock(SkewedClock clock, int pace) implements ServerClock {
         @Override
@@ -155,8 +155,8 @@ final class SimulatedServer implements ServerView {
     }
 
     /**
-     * On some servers, emulates a directory that Apache ZooKeeper has used, which keeps its old log after a snapshot
-     * transfer.
+     * On some servers, keeps the old log when a leader's snapshot is installed. This emulates a data directory that
+     * Apache ZooKeeper has used.
      */
     void leavesOlderLogs(WitnessedStorage storage) {
         if (keepsOlderLog) {
@@ -195,7 +195,7 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** Crashes the machine, or only the process if the mode keeps all data. */
+    /** Crashes the machine. If the crash mode keeps all data, only the server process crashes. */
     void crash(CrashMode mode) {
         ServerProcess dying = process;
         if (dying == null) {
@@ -209,7 +209,10 @@ final class SimulatedServer implements ServerView {
         hasOther();
     }
 
-    /** Called when the stored data changes. Triggers a crash check if the server is recovering from data loss. */
+    /**
+     * Called when the stored data changes. If the server is recovering from data loss, triggers a check of what would
+     * survive a crash at this moment.
+     */
     void hasOther() {
         world.forksNow |= lost != null;
     }
@@ -241,7 +244,7 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** Records that the server has served and is durably marked as synchronized. */
+    /** Records that the server has served clients and is durably marked as synchronized. */
     void servesWithEverything() {
         lost = null;
     }
@@ -251,7 +254,10 @@ final class SimulatedServer implements ServerView {
         return lost != null;
     }
 
-    /** Returns whether the server ignores peers with data while it has a leader. */
+    /**
+     * Returns whether incoming votes are altered so that this server, while it has a leader, does not detect peers that
+     * have data.
+     */
     boolean isDeaf() {
         return deaf;
     }
@@ -260,15 +266,15 @@ final class SimulatedServer implements ServerView {
         this.deaf = deaf;
     }
 
-    /** Returns the operator's input on missing data. */
+    /** Returns the simulated operator's confirmation of whether this server may start without data. */
     MissingData missingData() {
         return missingData;
     }
 
     /**
      * Returns whether the server's vote claims that it holds the committed data. A wiped server makes no such claim
-     * until it has been synchronized. This holds even if it has started an epoch with another empty server, because the
-     * leader of that epoch steps down when it discovers a server with data.
+     * until it has been synchronized. This holds even if the wiped server has started an epoch with another empty
+     * server, because the leader of that epoch steps down on discovering a server with data.
      */
     boolean votesWith(StoredDataView left) {
         return !wiped || !(left.lastZxid() == 0 || left.isUnsynced());

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Simulates a whole cluster on the calling thread. The options determine the run completely. Faults are injected in a
  * first phase, and a second phase without faults lasts until the cluster is quiescent. All invariants are checked
  * throughout.
+ *
+ * <p>Labels such as L1 name the liveness invariants in the module's {@code INVARIANTS.md}.
  */
 public final class Simulation {
     private static final int FORK_EVERY = 64;
@@ -163,7 +165,7 @@ public final class Simulation {
         }
     }
 
-    /** In some runs, makes the leader silent, which must be detected within the heartbeat timeout (L10). */
+    /** In some runs, makes the leader unresponsive, which must be detected within the heartbeat timeout (L10). */
     private void loseLeader() {
         if (failovers.losesLeader()) {
             // Wait until all scheduled partitions have expired. Each one heals the whole network when it expires, which
@@ -175,17 +177,21 @@ public final class Simulation {
         }
     }
 
-    /** In some runs, makes a minority flap, which must not affect the other servers (L4). */
+    /**
+     * In some runs, makes the links of a minority of the servers fail and recover repeatedly (flap), which must not
+     * affect the other servers (L4).
+     */
     private void flap() {
         if (world.checkers.members().now().voters().size() < 3
                 || !world.chance.named("flaps").percent(FLAPPING_PERCENT)) {
             return;
         }
-        // Give the followers of a deposed leader time to detect it.
+        // Give the followers of a deposed leader time to detect that it was deposed.
         runFor(2_000L * Ensemble.TICK_MILLIS * Ensemble.SYNC_LIMIT_TICKS);
         heal();
         if (world.checkers.members().now().voters().size() < 3) {
-            // The last reconfiguration has only now committed, and leaves too few voters for a minority.
+            // The last reconfiguration has only now committed, and leaves too few voters to form a minority that can
+            // fail.
             return;
         }
         Flapping flapping = new Flapping(world);
@@ -205,8 +211,8 @@ public final class Simulation {
         clients.forEach(SimulatedClient::leave);
         follower.leave();
         keeper.leave();
-        // Give a newly synchronized server time to record that durably. Until then it does not vote, and after the wipe
-        // it may be the only server with data.
+        // Give a newly synchronized server time to record its synchronization durably. Until then that server does not
+        // vote, and after the wipe it may be the only server with data.
         runFor(SETTLING_MICROS);
         rest();
         majorityLoss.begin();

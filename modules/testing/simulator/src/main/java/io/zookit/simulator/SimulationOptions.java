@@ -55,7 +55,7 @@ public record SimulationOptions(
         ONE_WAY,
         /** Connections break. */
         CUT,
-        /** A direction becomes slow. */
+        /** One direction of a network link becomes slow. */
         SLOW,
         /** A server process pauses. */
         PAUSE,
@@ -70,8 +70,8 @@ public record SimulationOptions(
         /** A disk stalls. */
         DISK_STALL,
         /**
-         * The leader is isolated from the other servers and may detect it later than they do. Its clients still reach
-         * it.
+         * The leader is isolated from the other servers and may detect the isolation later than they do. Clients can
+         * still reach the leader.
          */
         OLD_LEADER,
         /**
@@ -79,7 +79,7 @@ public record SimulationOptions(
          * leader may crash during that time.
          */
         STRANDED_REQUESTS,
-        /** A server crashes and loses all its data. No other server is wiped until it has caught up. */
+        /** A server crashes and loses all its data. No other server is wiped until this one has caught up. */
         WIPE,
         /** The ensemble is reconfigured. Never combined with data loss, which a single voter cannot survive. */
         RECONFIG

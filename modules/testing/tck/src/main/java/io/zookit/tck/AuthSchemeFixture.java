@@ -47,7 +47,7 @@ public interface AuthSchemeFixture {
         return List.of();
     }
 
-    /** Returns whether ACL entries can use this scheme. If not, the fixture has no valid ids and no pairs. */
+    /** Returns whether ACL entries can use this scheme. If not, the fixture has no valid ids and no {@link Pair}s. */
     default boolean standsInAcls() {
         return true;
     }

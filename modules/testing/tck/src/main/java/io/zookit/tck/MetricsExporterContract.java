@@ -75,9 +75,9 @@ public abstract class MetricsExporterContract {
 
     /**
      * Returns the next output of a started exporter as text, in any format: a fetched page, or the next packet, line or
-     * file that it sends. Blocks until there is output, and is called again for more. An exporter that sends nothing
-     * while the server is busy or has no metrics needs no special handling, because the test server provides metrics
-     * after a few queries.
+     * file that it sends. This method blocks until there is output, and the test calls it again for more output. An
+     * exporter that sends nothing while the server is busy or has no metrics needs no special handling, because the
+     * test server provides metrics after a few queries.
      *
      * <p>For a periodic exporter, configure a short interval in {@link #settings}: each test times out after one
      * minute.
@@ -180,8 +180,8 @@ public abstract class MetricsExporterContract {
     }
 
     /**
-     * Checks that the exporter's pages handle any request, which a client can send at any point in the plugin's
-     * lifecycle.
+     * Checks that the exporter's pages respond to arbitrary requests, because a client can send a request at any point
+     * in the plugin's lifecycle.
      */
     @Test
     void thePagesItHasAnswerAlwaysAndWhateverIsAsked() {

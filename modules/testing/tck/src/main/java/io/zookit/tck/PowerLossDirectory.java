@@ -24,7 +24,7 @@ final class PowerLossDirectory implements Closeable {
     private static final int SECTOR_BYTES = 512;
     private static final long FILE_BYTES_MAX = 256L << 20;
 
-    /** A file, with a private link that keeps it alive if the process deletes it. */
+    /** A file, with a private link that preserves the file if the process deletes it. */
     private record SeenFile(Path shelf, byte[] durable) {}
 
     /**

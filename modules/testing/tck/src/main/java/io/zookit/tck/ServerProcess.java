@@ -75,7 +75,7 @@ final class ServerProcess implements AutoCloseable {
         printer.start();
     }
 
-    /** Kills the process if an operation that the test waits for times out. */
+    /** Kills the process when the test has waited too long for an operation. */
     private static final class Deadline extends TimerTask implements AutoCloseable {
         static final int SECONDS = 60;
 

@@ -126,7 +126,8 @@ public final class SimulatedDisk implements DiskCalls {
     }
 
     /**
-     * Returns whether all files are certain to survive a power loss now, ignoring unfinished files and trailing zeros.
+     * Returns whether all files are certain to survive a power loss now, ignoring temporary files that are still being
+     * written and trailing zeros.
      */
     public synchronized boolean isForced() {
         return directories.values().stream().allMatch(SimulatedDirectory::isForced);

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Contract test for a storage that keeps its data in local files, written by any library. The storage must lock the
- * files against other servers, and data that it reported as durable must survive power loss.
+ * files against other servers, and data that the storage reported as durable must survive power loss.
  *
  * <p>The storage runs in a second Java process, which is suspended at each force and after each call that guarantees
  * durability. At these points an arbitrary part of the unforced data is discarded, and the storage must open the result
  * with all durable data intact. The test detects forces through {@code FileChannel}, {@code FileDescriptor} and mapped
  * buffers, and files opened for synchronous writes. It cannot detect forces in native code, so a library that relies on
- * them fails. The test requires Linux and is skipped elsewhere. A storage that writes through {@code io.zookit.disk}
- * can use {@link CrashContract}, which covers every call.
+ * native forces fails the test. The test requires Linux and is skipped elsewhere. A storage that writes through
+ * {@code io.zookit.disk} can use {@link CrashContract}, which covers every call.
  */
 public abstract class StorageFilesContract {
     @RegisterExtension

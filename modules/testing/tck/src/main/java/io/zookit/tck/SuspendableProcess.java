@@ -132,7 +132,7 @@ final class SuspendableProcess implements AutoCloseable {
         }
     }
 
-    /** Runs the process until it prints the given line or exits. */
+    /** Runs the process until it exits, and returns whether its output contains the given line. */
     boolean run(String line) throws IOException, InterruptedException {
         FORCING.keySet().forEach(this::watch);
         watch(COUNTING);

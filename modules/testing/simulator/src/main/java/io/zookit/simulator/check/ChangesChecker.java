@@ -32,7 +32,10 @@ public final class ChangesChecker implements Checker {
     private final ReferenceTree reference;
     private final List<Told> expected = new ArrayList<>();
     private final Map<String, List<Acl>> lists = new HashMap<>();
-    /** Znodes that the client was at times not allowed to read. The differences found for them depend on timing. */
+    /**
+     * Znodes that the client was at times not allowed to read. After missed changes, the differences that the stream
+     * reports for these znodes depend on timing.
+     */
     private final Set<String> guarded = new HashSet<>();
 
     private final Map<String, Known> known = new TreeMap<>();

@@ -8,11 +8,11 @@ import io.zookit.wire.QuorumMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one invariant. Receives simulation events and throws a {@link Violation} if they break it. Implementations
- * override only the methods that they need.
+ * Checks one invariant. Receives simulation events and throws a {@link Violation} if the events break the invariant.
+ * Implementations override only the methods that they need.
  */
 public interface Checker {
-    /** A server appends a transaction after {@code previousZxid}. It may not be durable yet. */
+    /** A server appends a transaction after {@code previousZxid}. The transaction may not be durable yet. */
     default void appended(ServerView server, long previousZxid, long zxid) {}
 
     /** A server starts to lead a new epoch. */
@@ -36,7 +36,7 @@ public interface Checker {
     /** Reports the resources that a server holds after handling an event. */
     default void holds(ServerView server, HeldResources holdings) {}
 
-    /** Marks the start or end of a phase in which only the links of a minority fail. */
+    /** Marks the start or end of a phase in which only the links of a minority of the servers fail. */
     default void minorityFlaps(boolean begins) {}
 
     /** A server receives a message from its leader or learner. */

@@ -79,7 +79,10 @@ public final class Checkers {
         }
     }
 
-    /** Turns all rules off, because they assume one history and a second one is about to start. {@link #reference} keeps its state. */
+    /**
+     * Turns all rules off, because the rules assume a single transaction history and a second history is about to
+     * start. {@link #reference} keeps its state.
+     */
     public void suspend() {
         suspended = true;
     }

@@ -32,8 +32,8 @@ public final class RecipeChecker {
     /**
      * The holder of a lock, a leadership or a queue item.
      *
-     * @param certain returns what the recipe's {@code isCertain()} would return now; it is also evaluated while the
-     *     process is paused and after the resource was released
+     * @param certain returns what the recipe's {@code isCertain()} would return now; this supplier is also evaluated
+     *     while the process is paused and after the resource was released
      */
     public record Holder(String resource, boolean exclusive, long token, BooleanSupplier certain) {}
 
@@ -125,7 +125,7 @@ public final class RecipeChecker {
         requireOfItem(stored.contains(item), item, "was acknowledged but not stored");
     }
 
-    /** Checks a {@code put} that reported that nothing has changed. */
+    /** Checks a {@code put} that failed and reported that the item was not stored. */
     public void rejected(String item) {
         scan();
         rejected.add(item);

@@ -31,7 +31,10 @@ public interface ServerView {
     /** Returns the stored data or, while the server is down, the data that startup would recover. */
     StoredDataView storage();
 
-    /** Returns whether the server held a transaction durably when it was wiped, and has not caught up since. */
+    /**
+     * Returns whether the server held a transaction durably when its data was erased (wiped), and has not caught up
+     * since.
+     */
     boolean hasHeld(StoredTxn txn);
 
     /** Returns the epochs that would survive a power loss now, in the worst case. */

@@ -12,6 +12,9 @@ import java.util.Map;
  * Checks invariant I7: a server acknowledges NEWLEADER only when the epoch's initial history is durable. Checks
  * invariant I8: the new epoch number is also durable before that acknowledgment, and is never saved before the initial
  * history.
+ *
+ * <p>The <em>initial history</em> of an epoch consists of the transactions that its leader holds when the epoch starts.
+ * A <em>wipe</em> erases all data of a server.
  */
 final class SynchronisationChecker implements Checker {
     /** For each epoch, the last transaction of its initial history. The record is empty if that history is empty. */
@@ -101,7 +104,7 @@ final class SynchronisationChecker implements Checker {
         Long before = entered.put(server.id(), current);
         boolean isNew = before == null || before != current;
         if (isNew && !hasForgotten(server) && server.durableEpochs().current() == current) {
-            // The leader of an epoch saves it before it sends NEWLEADER.
+            // The leader of an epoch saves the epoch before sending NEWLEADER.
             Long own = offered.get(server.id());
             if (own != null && own == current) {
                 begins(server, current);

@@ -11,8 +11,9 @@ import java.util.Locale;
  */
 record Action(Kind kind, int one, int two) {
     /**
-     * The kinds of event, each documented with its arguments. The arguments follow the semicolon in each description.
-     * The kinds up to {@link #PROPOSE} are declared in the order in which the default schedule runs them.
+     * The kinds of event. In each description, the event's arguments follow the semicolon. An <em>end</em> is one side
+     * of a link: 0 for the learner and 1 for the leader. The kinds up to {@link #PROPOSE} are declared in the order in
+     * which the default schedule runs them.
      */
     enum Kind {
         /** A leader reads data to send from its disk; link, end. */
@@ -43,11 +44,11 @@ record Action(Kind kind, int one, int two) {
         /** A disk stalls until no other event is possible; server. */
         HOLD_DISK,
         /**
-         * A server loses power; server, number of pending disk operations that survive (plus 8 if its sent messages are
-         * lost).
+         * A server loses power; server, number of pending disk operations that survive (plus 8 if the server's sent
+         * messages are lost).
          */
         CRASH,
-        /** A server is isolated; server, 1 if it does not detect that. */
+        /** A server is isolated; server, 1 if the server does not detect the isolation. */
         ISOLATE,
         /** Time advances for one server only, to its next deadline; server. */
         EARLY,

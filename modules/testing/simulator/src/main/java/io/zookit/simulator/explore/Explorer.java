@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * A bounded model checker. It runs every execution that deviates from a default order of events in a limited number of
  * steps. Executions with fewer deviations run first, so the first failure is a simple one. An execution ends when the
  * ensemble has converged, or in a known state from which nothing new is reachable.
+ *
+ * <p>The <em>budget</em> of an execution is its allowed number of deviations, crashes and partitions.
  */
 public final class Explorer {
     /** More steps than any execution needs to converge. */
@@ -129,7 +131,7 @@ public final class Explorer {
         return new Exploration(shape, known.size(), steps, stories, complete);
     }
 
-    /** Tries the deviations of one level in random order, and returns whether all were tried. */
+    /** Tries the pending deviations for one deviation count in random order, and returns whether all were tried. */
     private boolean tryAll(int deviations, RandomStream chance) {
         IntList level = todo.get(deviations);
         for (int left = level.size / PARTS; left > 0; left--) {
@@ -206,7 +208,10 @@ public final class Explorer {
         return recorded++;
     }
 
-    /** Returns whether the state was already reached by an execution that used no more of the budget. */
+    /**
+     * Returns whether the state was already reached by an execution that used no more of the budget than the current
+     * execution.
+     */
     private boolean isKnown(SmallWorld world, int deviations, int crashes, int partitions) {
         long state = world.fingerprint(fingerprint);
         int spent = spent(deviations, crashes, partitions);

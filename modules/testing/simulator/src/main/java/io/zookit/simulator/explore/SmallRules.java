@@ -11,7 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The invariants of the {@code check} package, adapted to the abstract disks of a {@link SmallWorld}. */
+/**
+ * The invariants of the {@code check} package, adapted to the abstract disks of a {@link SmallWorld}.
+ *
+ * <p>Labels such as I1 name the invariants in the module's {@code INVARIANTS.md}.
+ */
 final class SmallRules {
     private final SmallWorld world;
     private final List<StoredTxn> committed;
@@ -123,9 +127,10 @@ final class SmallRules {
     }
 
     /**
-     * Checks a transaction that a server applies at the given position. I3: all servers have the same one there. I5: it
-     * is durable on a quorum when first applied. I6: it is durable on this server. I11b: a leader proposed exactly this
-     * transaction, and every later leader starts with it.
+     * Checks a transaction that a server applies at the given position. I3: all servers have the same transaction at
+     * that position. I5: the transaction is durable on a quorum when first applied. I6: the transaction is durable on
+     * this server. I11b: a leader proposed exactly this transaction, and every later leader starts with it in its
+     * history.
      */
     void applies(SmallServer server, int place, StoredTxn txn) {
         require(server.disk().holds(txn), "I6", () -> applies(server, txn) + ", which it does not have durably");

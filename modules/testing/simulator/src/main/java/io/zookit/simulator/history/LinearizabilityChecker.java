@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * start and its end such that sequential execution produces the observed responses.
  *
  * <p>Uses the Wing and Gong algorithm with Lowe's memoization. At each step it tries, in time order, every operation
- * that could take effect next, and backtracks if the response does not match. Each pair of a set of linearized
- * operations and an object state is visited only once. The time is linear for most linearizable histories, but
- * exponential in the number of overlapping operations in the worst case, so the number of visited pairs is limited.
+ * that could take effect next, and backtracks if the response does not match. A search position is a pair: the set of
+ * operations linearized so far, and the object state. Each pair is visited only once. The time is linear for most
+ * linearizable histories, but exponential in the number of overlapping operations in the worst case, so the number of
+ * visited pairs is limited.
  *
  * <p>A history covers one object. Linearizability is a local property, so independent objects (znodes) can be checked
  * separately.
@@ -26,7 +27,7 @@ public final class LinearizabilityChecker {
     /**
      * Creates a checker.
      *
-     * @param configurationsMax the number of pairs of completed operations and state to visit before giving up
+     * @param configurationsMax the number of search positions to visit before giving up
      */
     public LinearizabilityChecker(int configurationsMax) {
         this.configurationsMax = configurationsMax;
@@ -136,7 +137,8 @@ public final class LinearizabilityChecker {
                     state = after;
                     moment = head.next;
                 } else {
-                    // This ends an operation that is not yet linearized. Nothing later may precede it, so backtrack.
+                    // This entry is the end of an operation that is not yet linearized. No operation that starts later
+                    // may take effect ahead of that operation, so backtrack.
                     if (choices.isEmpty()) {
                         return Verdict.NOT_LINEARIZABLE;
                     }
@@ -149,7 +151,10 @@ public final class LinearizabilityChecker {
             return Verdict.LINEARIZABLE;
         }
 
-        /** Returns the state after an operation, or {@code null} if it does not fit here or was already tried. */
+        /**
+         * Returns the state after an operation, or {@code null} if the operation's response does not match or the
+         * resulting search position was already visited.
+         */
         private @Nullable S tryNow(Moment moment, S state) {
             Operation<I, O> operation = history.get(moment.operation);
             S after = model.step(state, operation.input(), operation.output());

@@ -29,11 +29,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks invariant I30: Keeper's operations behave as in the reference model.
+ * Checks invariant I30: ClickHouse Keeper's operations behave as in the reference model.
  *
- * <p>The model executes the clients' requests, not the server's transactions; the log provides only their order, zxids
- * and times. Each committed transaction must have the model's outcome and changes, so a write is checked even if its
- * response is lost. {@link ResponseChecker} compares responses and watch events with the states recorded here.
+ * <p>The model executes the clients' requests, not the server's transactions; the log provides only the requests'
+ * order, zxids and times. Each committed transaction must have the model's outcome and changes, so a write is checked
+ * even if its response is lost. {@link ResponseChecker} compares responses and watch events with the states recorded
+ * here.
  */
 public final class KeeperChecker implements Checker {
     private static final String RULE = "I30";
@@ -89,7 +90,7 @@ public final class KeeperChecker implements Checker {
         }
     }
 
-    /** Returns whether an error concerns the session, so that the request was not executed. */
+    /** Returns whether an error concerns the session, which means that the request was not executed. */
     public static boolean isSessionError(int error) {
         return error == ErrorCode.SESSION_EXPIRED.code() || error == ErrorCode.SESSION_MOVED.code();
     }

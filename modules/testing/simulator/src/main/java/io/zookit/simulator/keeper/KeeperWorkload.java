@@ -115,8 +115,8 @@ public final class KeeperWorkload {
     }
 
     /**
-     * Applies a write to the predicted tree. The write's zxid and time are not known yet, so a later check-stat uses
-     * wildcards for them.
+     * Applies a write to the predicted tree. The write's zxid and time are not known yet, so a later check-stat
+     * operation uses wildcards for those fields.
      */
     private boolean predict(long sessionId, KeeperRequest write) {
         return !new WriteModel(predicted, identity, new TxnHeader(sessionId, 0, ANY, ANY))

@@ -106,8 +106,8 @@ public final class StoredDataView {
     }
 
     /**
-     * Returns a view of the logged transactions after the last gap in the log, oldest first. Some may be older than the
-     * snapshot.
+     * Returns a view of the logged transactions after the last gap in the log, oldest first. Some of these transactions
+     * may be older than the snapshot.
      */
     public List<StoredTxn> txns() {
         List<StoredTxn> known = txns;

@@ -122,7 +122,8 @@ public final class Connection<M> {
         }
 
         private boolean isOver() {
-            // A direction that has merely gone silent is not over, because its sender will still receive a reset.
+            // A direction that has merely stopped delivering messages has not ended, because its sender will still
+            // receive a reset.
             return dead;
         }
 
