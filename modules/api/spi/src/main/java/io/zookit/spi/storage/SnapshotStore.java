@@ -51,7 +51,7 @@ public interface SnapshotStore {
 
     /**
      * Durably deletes every snapshot that is newer than a zxid. A member of an ensemble calls this to discard its
- * transaction history if that contains session transactions but no znode changes. No snapshot is being written during the call. After a crash, each snapshot is either
+     * transaction history if that contains session transactions but no znode changes. No snapshot is being written during the call. After a crash, each snapshot is either
      * complete or gone.
      *
      * @return false if this store cannot delete snapshots and has changed nothing; the default implementation deletes
