@@ -74,8 +74,8 @@ final class DeletedZnodes {
     }
 
     /**
-     * Records a deleted znode if the deletion's session removed it. Also records an ancestor of a recorded znode that
-     * the server or another session removed, because its descendants cannot be restored without it. If a path was
+     * Records a deleted znode if the deletion's session removed it. If the server or another session
+     * deleted an ancestor of a recorded znode, also records that ancestor, which is needed to restore the znode. If a path was
      * deleted twice, keeps the first znode, which is the original.
      */
     private void add(ZnodeChange change, HeapBudget budget) {

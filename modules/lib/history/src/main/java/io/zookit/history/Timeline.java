@@ -246,7 +246,7 @@ final class Timeline {
         return newest == null || newest > spans.get(span - 1).last();
     }
 
-    /** Returns the first zxid of a span whose state is exact, or -1 if there is none. */
+    /** Returns the span's first zxid at which the tree can be reconstructed exactly, or -1 if there is none. */
     private long firstExactZxid(Span span) {
         for (long base : span.bases()) {
             Long newest = newestZxidIn(base);
@@ -296,7 +296,8 @@ final class Timeline {
     }
 
     /**
-     * Converts a moment to a zxid. For a time, returns the zxid just before the first transaction with a later
+     * Converts a point in time, given as a timestamp or a zxid, to a zxid.
+     * For a time, returns the zxid just before the first transaction with a later
      * timestamp. The state at that zxid need not be available.
      */
     long boundOf(Moment moment) {

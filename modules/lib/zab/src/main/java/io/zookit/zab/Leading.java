@@ -445,7 +445,7 @@ final class Leading extends ActiveRole {
         }
     }
 
-    /** Completes the syncs and the leader transfer that are ready, unless a commit has just ended the role; pending syncs are then dropped. */
+    /** Completes the sync requests and the leader transfer that are ready. If a commit has just ended this server's leadership, drops the pending sync requests instead. */
     private void releaseSyncs() {
         if (core.role() == this) {
             syncs.release();

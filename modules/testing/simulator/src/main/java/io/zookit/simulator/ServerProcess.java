@@ -198,7 +198,7 @@ final class ServerProcess implements StorageListener {
     }
 
     /**
-     * Returns the newest zxid that precedes the log batch written last. The last batch is excluded because the storage
+     * Returns the highest zxid before the most recent log batch. The last batch is excluded because the storage
      * may have no record that it was ever durable.
      */
     long settledZxid() {

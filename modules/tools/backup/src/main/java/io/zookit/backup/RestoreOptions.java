@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param only the root of the one subtree to restore; {@code null} for everything
  * @param withAcls whether znodes get the ACLs of the backup; otherwise new znodes are open to everyone
  * @param overwriting whether existing znodes get the data and ACLs of the backup; otherwise they prevent the restore
- * @param numbersMax the number of children that may be created and deleted to raise sequence counters on servers that cannot set them
+ * @param numbersMax the maximum number of temporary children that are created to advance sequence counters, on servers that cannot set a counter directly
  * @param epochMargin the amount by which the target's epoch is raised above the backup's epoch; 0 leaves the target's
  *     epoch unchanged. With {@code null} the margin is {@link #EPOCH_MARGIN}, and an ensemble that holds data and is
  *     already ahead of the backup is left unchanged.

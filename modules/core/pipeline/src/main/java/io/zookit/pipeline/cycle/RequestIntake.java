@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Consumes the request ring on the state thread. It passes new requests to the PREPARE stage until the limit on
- * outstanding proposals is reached. It also cleans up after closed connections and resumes the connections that were
+ * outstanding proposals is reached. Each free slot under that limit is called a <em>credit</em>. This class also cleans up after closed connections and resumes the connections that were
  * paused for backpressure.
  *
  * <p>Not thread-safe; used only by the state thread.
