@@ -58,6 +58,9 @@ class GrowthIT {
     private final long seed = Long.getLong("zookit.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
+    /** The letter in long names. It is the same for both sizes, because decoding allocates more for text that is not ASCII. */
+    private final String letter = random.nextBoolean() ? "n" : "é";
+
     @TempDir
     Path directory = Path.of("");
 
@@ -186,7 +189,7 @@ class GrowthIT {
             int levels = dimension == Dimension.PATH_LENGTH ? size : sizeOf(Dimension.DEPTH);
             int nameLength = dimension == Dimension.PATH_LENGTH ? 100 : sizeOf(Dimension.NAME_LENGTH);
             for (int level = 0; level < levels; level++) {
-                path += "/" + String.valueOf(random.nextBoolean() ? 'n' : 'é').repeat(nameLength);
+                path += "/" + letter.repeat(nameLength);
                 zk.create(path, data, acl, CreateMode.PERSISTENT, (code, at, context, name) -> {}, null);
             }
             zk.multi(

@@ -60,8 +60,8 @@ public final class StoredMembership {
         if (counts != configured && !counts.withVersion(configured.version()).equals(configured)) {
             LOG.warn(
                     "Using the stored membership (version {}: {}) instead of the configured one (version"
-                            + " {}: {}). Change the membership with reconfig, not by editing files. For data copied"
-                            + " to other hosts, see zkTool.sh members",
+                            + " {}: {}). Change the membership with reconfig, not by editing files. If this data"
+                            + " was copied from another ensemble, update its membership with zkTool.sh members",
                     Long.toHexString(counts.version()),
                     CopiedData.hosts(counts),
                     Long.toHexString(configured.version()),
