@@ -67,7 +67,7 @@ public final class ChangeStream implements AutoCloseable {
     private long newestZxid = WatchEvent.NO_ZXID;
 
     private final List<WatchEvent> newest = new ArrayList<>();
-    private ArrayDeque<WatchEvent> toldBefore = new ArrayDeque<>();
+    private ArrayDeque<WatchEvent> alreadyDelivered = new ArrayDeque<>();
 
     /** @param since the zxid up to which the listener already has all changes, or {@link #FROM_SNAPSHOT} */
     ChangeStream(String path, long since, ChangeListener listener, StreamRequests requests) {
@@ -141,10 +141,10 @@ public final class ChangeStream implements AutoCloseable {
     private void begin() {
         phase = Phase.CATCHING_UP;
         connection++;
-        toldBefore = new ArrayDeque<>(newest);
-        ask(requests.watch(path, watcher), serverZxid -> {
+        alreadyDelivered = new ArrayDeque<>(newest);
+        onResponse(requests.watch(path, watcher), serverZxid -> {
             if (serverZxid < deliveredUpTo) {
-                ask(requests.sync(path), this::synced);
+                onResponse(requests.sync(path), this::synced);
             } else {
                 resume();
             }
@@ -176,13 +176,13 @@ public final class ChangeStream implements AutoCloseable {
         deliveredUpTo = FROM_SNAPSHOT;
         newestZxid = WatchEvent.NO_ZXID;
         newest.clear();
-        toldBefore.clear();
+        alreadyDelivered.clear();
         comparison = new TreeComparison(false, this::deliverDifference);
         miss(foreign);
     }
 
     private void catchUp() {
-        ask(requests.changes(path, deliveredUpTo), this::take, failure -> {
+        onResponse(requests.changes(path, deliveredUpTo), this::take, failure -> {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
                 miss(deliveredUpTo);
             } else {
@@ -201,7 +201,7 @@ public final class ChangeStream implements AutoCloseable {
             return;
         }
         for (WatchEvent change : part.changes()) {
-            if (!toldBefore.remove(change)) {
+            if (!alreadyDelivered.remove(change)) {
                 deliver(change);
             }
         }
@@ -222,27 +222,27 @@ public final class ChangeStream implements AutoCloseable {
     private void compare() {
         phase = Phase.COMPARING;
         comparison.begin(path, deliveredUpTo);
-        look();
+        listPending();
     }
 
-    private void look() {
+    private void listPending() {
         for (String next = comparison.next(); next != null; next = comparison.next()) {
             String znode = next;
-            ask(requests.list(znode), listing -> {
+            onResponse(requests.list(znode), listing -> {
                 comparison.take(znode, listing);
-                looked(listing.newest());
+                listed(listing.newest());
             });
         }
     }
 
-    private void looked(long serverZxid) {
+    private void listed(long serverZxid) {
         if (phase == Phase.COMPARING && comparison.isDone()) {
             comparison.completed();
             compares = false;
             deliveredUpTo = Math.max(deliveredUpTo, serverZxid);
             live();
         } else {
-            look();
+            listPending();
         }
     }
 
@@ -263,8 +263,8 @@ public final class ChangeStream implements AutoCloseable {
             removed();
         } else if (accepting && !comparison.covers(event.path()) && !requests.isConfig(event.path())) {
             if (event.zxid() == WatchEvent.NO_ZXID) {
-                comparison.look(event.path());
-                look();
+                comparison.scheduleRead(event.path());
+                listPending();
             } else {
                 deliver(event);
                 if (phase == Phase.LIVE) {
@@ -301,7 +301,7 @@ public final class ChangeStream implements AutoCloseable {
      * connection was lost.
      */
     private void deliverDifference(WatchEvent change) {
-        if (!toldBefore.remove(change)) {
+        if (!alreadyDelivered.remove(change)) {
             notifyListener(change);
         }
     }
@@ -321,15 +321,15 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    private <T> void ask(CompletableFuture<T> response, Consumer<T> next) {
-        ask(response, next, this::refused);
+    private <T> void onResponse(CompletableFuture<T> response, Consumer<T> next) {
+        onResponse(response, next, this::refused);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // guard() catches every failure.
-    private <T> void ask(CompletableFuture<T> response, Consumer<T> next, Consumer<ClientException> refusal) {
-        int asked = connection;
+    private <T> void onResponse(CompletableFuture<T> response, Consumer<T> next, Consumer<ClientException> refusal) {
+        int requestConnection = connection;
         response.whenComplete((value, failure) -> guard(() -> {
-            if (asked != connection || phase == Phase.ENDED) {
+            if (requestConnection != connection || phase == Phase.ENDED) {
                 return;
             }
             if (failure == null) {

@@ -20,7 +20,7 @@ final class SessionCredentials {
     private boolean knownToAll;
 
     private boolean readOnly;
-    private boolean tellsChanges;
+    private boolean supportsChanges;
 
     private final int protocolVersion;
 
@@ -48,7 +48,7 @@ final class SessionCredentials {
 
     /** Returns whether the connected server supports {@link ChangesRequest}. */
     boolean supportsChanges() {
-        return tellsChanges;
+        return supportsChanges;
     }
 
     /** Selects protocol version 0, without Zookit's extensions, for the next connect request. */
@@ -78,7 +78,7 @@ final class SessionCredentials {
      * @return the granted session timeout, or 0 if the session has expired
      */
     int read(JuteReader answer) {
-        tellsChanges = (answer.readInt() & ChangesRequest.ABILITY) != 0;
+        supportsChanges = (answer.readInt() & ChangesRequest.ABILITY) != 0;
         int granted = answer.readInt();
         long given = answer.readLong();
         byte[] secret = answer.readBuffer();

@@ -64,7 +64,7 @@ final class TreeComparison {
     }
 
     /** Schedules a read of one znode that may have changed. */
-    void look(String path) {
+    void scheduleRead(String path) {
         read(path, false);
     }
 

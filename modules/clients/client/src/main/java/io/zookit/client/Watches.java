@@ -75,15 +75,15 @@ final class Watches {
 
     /** Removes the matching watchers of a path, and returns them grouped by the removal event to send. */
     Map<WatchEvent.Type, Set<Consumer<WatchEvent>>> remove(WatchType type, String path) {
-        Map<WatchEvent.Type, Set<Consumer<WatchEvent>>> told = new EnumMap<>(WatchEvent.Type.class);
+        Map<WatchEvent.Type, Set<Consumer<WatchEvent>>> removedByType = new EnumMap<>(WatchEvent.Type.class);
         byKind.forEach((kind, watchers) -> {
             Set<Consumer<WatchEvent>> removed = kind.isOf(type) ? watchers.remove(path) : null;
             if (removed != null) {
-                told.computeIfAbsent(kind.removal, absent -> new LinkedHashSet<>())
+                removedByType.computeIfAbsent(kind.removal, absent -> new LinkedHashSet<>())
                         .addAll(removed);
             }
         });
-        return told;
+        return removedByType;
     }
 
     /** Returns the requests that restore all watches, split to fit any server's size limit. */
@@ -97,28 +97,28 @@ final class Watches {
 
     /** Returns the distinct watchers of an event, and removes the one-time watchers among them. */
     Set<Consumer<WatchEvent>> take(WatchEvent.Type type, String path) {
-        Set<Consumer<WatchEvent>> told = new LinkedHashSet<>();
+        Set<Consumer<WatchEvent>> triggered = new LinkedHashSet<>();
         if (type != WatchEvent.Type.CHILDREN_CHANGED) {
-            takeOnce(Kind.DATA, path, told);
-            takeOnce(Kind.ABSENCE, path, told);
+            takeOnce(Kind.DATA, path, triggered);
+            takeOnce(Kind.ABSENCE, path, triggered);
         }
         if (type == WatchEvent.Type.CHILDREN_CHANGED || type == WatchEvent.Type.DELETED) {
-            takeOnce(Kind.CHILDREN, path, told);
+            takeOnce(Kind.CHILDREN, path, triggered);
         }
-        told.addAll(of(Kind.PERSISTENT).getOrDefault(path, Set.of()));
+        triggered.addAll(of(Kind.PERSISTENT).getOrDefault(path, Set.of()));
         if (type != WatchEvent.Type.CHILDREN_CHANGED
                 && !of(Kind.PERSISTENT_RECURSIVE).isEmpty()) {
             for (String above : withAncestors(path)) {
-                told.addAll(of(Kind.PERSISTENT_RECURSIVE).getOrDefault(above, Set.of()));
+                triggered.addAll(of(Kind.PERSISTENT_RECURSIVE).getOrDefault(above, Set.of()));
             }
         }
-        return told;
+        return triggered;
     }
 
-    private void takeOnce(Kind kind, String path, Set<Consumer<WatchEvent>> told) {
+    private void takeOnce(Kind kind, String path, Set<Consumer<WatchEvent>> triggered) {
         Set<Consumer<WatchEvent>> watchers = of(kind).remove(path);
         if (watchers != null) {
-            told.addAll(watchers);
+            triggered.addAll(watchers);
         }
     }
 

@@ -49,19 +49,19 @@ class ChangeStreamHistoryTest {
             Random random = new Random(seed);
             TinyTree server = new TinyTree();
             kind.begins(server, random);
-            List<WatchEvent> told = new ArrayList<>();
+            List<WatchEvent> delivered = new ArrayList<>();
             try {
-                history(server, random, told);
-                assertEquals(server.facts(), played(told));
+                history(server, random, delivered);
+                assertEquals(server.facts(), played(delivered));
             } catch (AssertionError wrong) {
-                throw new AssertionError("seed " + seed + ", told " + told, wrong);
+                throw new AssertionError("seed " + seed + ", told " + delivered, wrong);
             }
         }
     }
 
-    private static void history(TinyTree server, Random random, List<WatchEvent> told) {
+    private static void history(TinyTree server, Random random, List<WatchEvent> delivered) {
         server.create("/a");
-        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new Told(told), server);
+        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new RecordingListener(delivered), server);
         stream.served();
         for (int step = 0; step < 60; step++) {
             int dice = random.nextInt(20);
@@ -92,9 +92,9 @@ class ChangeStreamHistoryTest {
         }
     }
 
-    private static Map<String, List<Long>> played(List<WatchEvent> told) {
+    private static Map<String, List<Long>> played(List<WatchEvent> delivered) {
         Map<String, List<Long>> known = new HashMap<>();
-        for (WatchEvent change : told) {
+        for (WatchEvent change : delivered) {
             String path = change.path();
             switch (change.type()) {
                 case CREATED -> assertNull(known.put(path, List.of(change.zxid(), change.zxid())), change::toString);
@@ -110,7 +110,7 @@ class ChangeStreamHistoryTest {
         return known;
     }
 
-    private record Told(List<WatchEvent> changes) implements ChangeListener {
+    private record RecordingListener(List<WatchEvent> changes) implements ChangeListener {
         @Override
         public void changed(WatchEvent change) {
             changes.add(change);

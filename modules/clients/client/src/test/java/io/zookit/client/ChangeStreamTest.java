@@ -12,26 +12,26 @@ import org.junit.jupiter.api.Test;
 
 class ChangeStreamTest {
     private final TinyTree server = new TinyTree();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> delivered = new ArrayList<>();
     private final ChangeListener listener = new ChangeListener() {
         @Override
         public void changed(WatchEvent change) {
-            told.add(change.type() + " " + change.path() + " " + change.zxid());
+            delivered.add(change.type() + " " + change.path() + " " + change.zxid());
         }
 
         @Override
         public void missed(long afterZxid) {
-            told.add("missed after " + afterZxid);
+            delivered.add("missed after " + afterZxid);
         }
 
         @Override
         public void upToDate(long zxid) {
-            told.add("up to date " + zxid);
+            delivered.add("up to date " + zxid);
         }
 
         @Override
         public void ended(ClientException why) {
-            told.add("ended " + why.code());
+            delivered.add("ended " + why.code());
         }
     };
 
@@ -50,8 +50,8 @@ class ChangeStreamTest {
     }
 
     private void expect(String... lines) {
-        assertEquals(List.of(lines), told);
-        told.clear();
+        assertEquals(List.of(lines), delivered);
+        delivered.clear();
     }
 
     @Test
@@ -67,7 +67,7 @@ class ChangeStreamTest {
     @Test
     void resumesAfterTheLastDeliveredChange() {
         ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         server.create("/a/c");
         server.cut();
         server.alsoCreate("/a/d");
@@ -87,7 +87,7 @@ class ChangeStreamTest {
     @Test
     void transactionInterruptedTwiceIsDeliveredOnce() {
         ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         server.create("/a/c");
         server.alsoCreate("/a/d");
         for (int loss = 0; loss < 2; loss++) {
@@ -103,7 +103,7 @@ class ChangeStreamTest {
     @Test
     void changesNoLongerRetainedAreFoundByComparison() {
         ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         server.cut();
         server.delete("/a/b");
         server.create("/a/c");
@@ -127,7 +127,7 @@ class ChangeStreamTest {
     @Test
     void recreatedZnodeIsReportedAsDeletedAndCreated() {
         ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         server.cut();
         server.delete("/a/b");
         server.create("/a/b");
@@ -174,14 +174,14 @@ class ChangeStreamTest {
         server.eventsHaveZxids = false;
         server.knownAfter = Long.MAX_VALUE;
         open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         server.set("/a");
         server.create("/a/c");
         server.delete("/a/b");
         expect();
         server.answerAll();
-        assertEquals(3, told.size(), told.toString());
-        assertTrue(told.containsAll(List.of("DATA_CHANGED /a 4", "CREATED /a/c 5", "DELETED /a/b -1")));
+        assertEquals(3, delivered.size(), delivered.toString());
+        assertTrue(delivered.containsAll(List.of("DATA_CHANGED /a 4", "CREATED /a/c 5", "DELETED /a/b -1")));
     }
 
     @Test
@@ -190,7 +190,7 @@ class ChangeStreamTest {
         expect("CREATED /a/b 2", "DATA_CHANGED /a/b 3", "up to date 3");
         server.delete("/a/b");
         server.create("/a/c");
-        told.clear();
+        delivered.clear();
         server.knownAfter = 5;
         open(3);
         expect("missed after 3", "CHILDREN_CHANGED /a 5", "CREATED /a/c 5", "CHILDREN_CHANGED /a/c 5", "up to date 5");
@@ -262,7 +262,7 @@ class ChangeStreamTest {
     @Test
     void aRemovedWatchIsSetAgain() {
         ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         server.cut();
         server.set("/a");
         stream.removed();
@@ -296,7 +296,7 @@ class ChangeStreamTest {
     @Test
     void nothingIsDeliveredAfterClose() {
         ChangeStream closed = open(ChangeStream.FROM_SNAPSHOT);
-        told.clear();
+        delivered.clear();
         closed.close();
         assertFalse(server.isWatched());
         closed.end(new ClientException(ErrorCode.SESSION_EXPIRED, "", false, "over"));

@@ -153,8 +153,8 @@ class ConnectingTest {
             client.later(() -> {
                 try {
                     outcome.complete(client.blocking().get("/a"));
-                } catch (IllegalStateException told) {
-                    outcome.complete(told.getMessage());
+                } catch (IllegalStateException thrown) {
+                    outcome.complete(thrown.getMessage());
                 }
             });
             assertTrue(outcome.get(60, TimeUnit.SECONDS).toString().contains("on the callback thread"));

@@ -162,9 +162,9 @@ final class TinyTree implements StreamRequests {
     }
 
     @Override
-    public CompletableFuture<Long> watch(String path, Consumer<WatchEvent> asking) {
+    public CompletableFuture<Long> watch(String path, Consumer<WatchEvent> listener) {
         return later(() -> {
-            watcher = asking;
+            watcher = listener;
             away = false;
             return zxid;
         });
@@ -181,7 +181,7 @@ final class TinyTree implements StreamRequests {
     }
 
     @Override
-    public void unwatch(String path, Consumer<WatchEvent> asking) {
+    public void unwatch(String path, Consumer<WatchEvent> listener) {
         watcher = null;
     }
 

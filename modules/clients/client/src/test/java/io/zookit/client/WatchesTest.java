@@ -12,23 +12,23 @@ import org.junit.jupiter.api.Test;
 
 class WatchesTest {
     private final Watches watches = new Watches();
-    private final List<Kind> heard = new ArrayList<>();
+    private final List<Kind> triggered = new ArrayList<>();
 
     private void watchInEveryWay(String path) {
         for (Kind kind : Kind.values()) {
-            watches.add(kind, path, event -> heard.add(kind));
+            watches.add(kind, path, event -> triggered.add(kind));
         }
     }
 
     /** Who hears of an event, and who would hear of the same event again. */
-    private String heardOf(WatchEvent.Type type, String path) {
-        heard.clear();
+    private String triggeredBy(WatchEvent.Type type, String path) {
+        triggered.clear();
         WatchEvent event = new WatchEvent(type, path, 1);
         watches.take(type, path).forEach(watcher -> watcher.accept(event));
-        String first = heard.toString();
-        heard.clear();
+        String first = triggered.toString();
+        triggered.clear();
         watches.take(type, path).forEach(watcher -> watcher.accept(event));
-        return first + " " + heard;
+        return first + " " + triggered;
     }
 
     @Test
@@ -36,29 +36,29 @@ class WatchesTest {
         watchInEveryWay("/a");
         assertEquals(
                 "[CHILDREN, PERSISTENT] [PERSISTENT]",
-                heardOf(WatchEvent.Type.CHILDREN_CHANGED, "/a"),
+                triggeredBy(WatchEvent.Type.CHILDREN_CHANGED, "/a"),
                 "data watches stay");
         assertEquals(
                 "[DATA, ABSENCE, PERSISTENT, PERSISTENT_RECURSIVE] [PERSISTENT, PERSISTENT_RECURSIVE]",
-                heardOf(WatchEvent.Type.DATA_CHANGED, "/a"));
+                triggeredBy(WatchEvent.Type.DATA_CHANGED, "/a"));
         watchInEveryWay("/b");
         assertEquals(
                 "[DATA, ABSENCE, CHILDREN, PERSISTENT, PERSISTENT_RECURSIVE] [PERSISTENT, PERSISTENT_RECURSIVE]",
-                heardOf(WatchEvent.Type.DELETED, "/b"));
+                triggeredBy(WatchEvent.Type.DELETED, "/b"));
     }
 
     @Test
     void recursiveWatchMatchesDescendantsButNotSiblings() {
         watchInEveryWay("/a");
-        assertEquals("[PERSISTENT_RECURSIVE] [PERSISTENT_RECURSIVE]", heardOf(WatchEvent.Type.CREATED, "/a/b/c"));
-        assertEquals("[] []", heardOf(WatchEvent.Type.CHILDREN_CHANGED, "/a/b"));
-        assertEquals("[] []", heardOf(WatchEvent.Type.CREATED, "/ab"));
-        assertEquals("[] []", heardOf(WatchEvent.Type.CREATED, "/"));
+        assertEquals("[PERSISTENT_RECURSIVE] [PERSISTENT_RECURSIVE]", triggeredBy(WatchEvent.Type.CREATED, "/a/b/c"));
+        assertEquals("[] []", triggeredBy(WatchEvent.Type.CHILDREN_CHANGED, "/a/b"));
+        assertEquals("[] []", triggeredBy(WatchEvent.Type.CREATED, "/ab"));
+        assertEquals("[] []", triggeredBy(WatchEvent.Type.CREATED, "/"));
     }
 
     @Test
     void watcherWithSeveralKindsReceivesAnEventOnce() {
-        Consumer<WatchEvent> one = event -> heard.add(Kind.DATA);
+        Consumer<WatchEvent> one = event -> triggered.add(Kind.DATA);
         for (Kind kind : Kind.values()) {
             watches.add(kind, "/a", one);
             watches.add(kind, "/a", one);

@@ -74,9 +74,9 @@ class WaitingTest {
     }
 
     private String placeOf(String line) {
-        List<String> places = other.blocking().children(line);
+        List<String> queueNodes = other.blocking().children(line);
         return line + "/"
-                + places.stream()
+                + queueNodes.stream()
                         .max(Comparator.comparingLong(SequentialNames::number))
                         .orElseThrow();
     }

@@ -238,8 +238,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             "client",
                             "ChangeStream",
-                            "toldBefore = new ArrayDeque<>(newest);",
-                            "toldBefore = new ArrayDeque<>();"))),
+                            "alreadyDelivered = new ArrayDeque<>(newest);",
+                            "alreadyDelivered = new ArrayDeque<>();"))),
             entry(
                     Mutant.SUFFIX_FROM_CHILD_COUNT,
                     List.of(new Edit(
