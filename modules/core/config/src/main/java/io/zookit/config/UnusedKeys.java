@@ -63,12 +63,12 @@ final class UnusedKeys {
         if (names.contains(unprefixed)) {
             question = " Here it is written " + unprefixed + ".";
         }
-        ConfigEntry told =
+        ConfigEntry reported =
                 NearestName.of(entry.key(), names).map(entry::misspelt).orElse(entry);
         return strict
                 ? Problem.error(
-                        told,
+                        reported,
                         "unknown key." + (question.isEmpty() ? " Remove it, or set config.strict=false." : question))
-                : Problem.warning(told, "unknown key, ignored." + question);
+                : Problem.warning(reported, "unknown key, ignored." + question);
     }
 }

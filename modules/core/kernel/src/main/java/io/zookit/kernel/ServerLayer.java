@@ -25,7 +25,7 @@ final class ServerLayer {
 
     /** Creates the layer from the jars or directories from which the server's classes were loaded. */
     static ModuleLayer ofClassPath() {
-        List<Path> places = new ArrayList<>(List.of(
+        List<Path> locations = new ArrayList<>(List.of(
                 place(Id.class),
                 place(PluginProvider.class),
                 place(Config.class),
@@ -33,11 +33,11 @@ final class ServerLayer {
                 place(Logger.class)));
         Set<String> roots = new HashSet<>(Set.of("io.zookit.kernel", "org.slf4j"));
         // A plugin that sends messages between servers shares the wire module with the server's pipeline.
-        encoding().ifPresent(place -> {
-            places.add(place);
+        encoding().ifPresent(location -> {
+            locations.add(location);
             roots.add("io.zookit.wire");
         });
-        ModuleFinder finder = ModuleFinder.of(places.toArray(Path[]::new));
+        ModuleFinder finder = ModuleFinder.of(locations.toArray(Path[]::new));
         ModuleLayer boot = ModuleLayer.boot();
         Configuration configuration = boot.configuration().resolve(finder, ModuleFinder.of(), roots);
         return ModuleLayer.defineModulesWithOneLoader(

@@ -66,8 +66,8 @@ class ContextLoaderTest {
         Object nothing = Proxy.newProxyInstance(
                 Storage.class.getClassLoader(), new Class<?>[] {Storage.class}, (proxy, method, arguments) -> null);
         Storage made = (Storage) new ContextLoader(loader).make(() -> nothing);
-        String told = assertThrows(StorageException.class, made::log).getMessage();
-        assertEquals(nothing.getClass().getName() + " has no log: the method returned null", told);
+        String message = assertThrows(StorageException.class, made::log).getMessage();
+        assertEquals(nothing.getClass().getName() + " has no log: the method returned null", message);
     }
 
     private void assertEveryMethodIsPassedOn(Class<?> kind) throws Exception {
@@ -136,9 +136,9 @@ class ContextLoaderTest {
     private void assertDriverIsFound(String name) throws IOException {
         Path plugin = directory.resolve("storage-" + name);
         PluginJar.module("driver." + name)
-                .says("requires transitive java.sql;")
-                .says("exports driver." + name + ";")
-                .says("provides java.sql.Driver with driver." + name + ".TinyDriver;")
+                .directive("requires transitive java.sql;")
+                .directive("exports driver." + name + ";")
+                .directive("provides java.sql.Driver with driver." + name + ".TinyDriver;")
                 .source("driver." + name + ".TinyDriver", driverSource(name))
                 .write(plugin.resolve("driver.jar"));
         PluginJar.storage("plugin." + name, name, "", """
@@ -152,8 +152,8 @@ class ContextLoaderTest {
                           throw new IllegalStateException("a service of the plugin's library is not found");
                         }
                         """.formatted(name, name))
-                .says("requires driver." + name + ";")
-                .says("uses java.sql.Driver;")
+                .directive("requires driver." + name + ";")
+                .directive("uses java.sql.Driver;")
                 .against(plugin.resolve("driver.jar"))
                 .write(plugin.resolve("plugin.jar"));
         assertEquals(List.of(), PackagingCheck.check(plugin, directory.resolve("work")));

@@ -219,11 +219,11 @@ class PluginDirectoriesTest {
     @Test
     void aMissingJarIsNamed() {
         Path library = PluginJar.module("some.library")
-                .says("exports some.library;")
+                .directive("exports some.library;")
                 .source("some.library.Words", "package some.library; public class Words {}")
                 .write(directory.resolve("library.jar"));
         PluginJar.storage("a.rocks", "rocks")
-                .says("requires some.library;")
+                .directive("requires some.library;")
                 .against(library)
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(
@@ -236,7 +236,7 @@ class PluginDirectoriesTest {
     @Test
     void aModuleOfJavaThatTheServerWasNotStartedWithIsNamed() {
         PluginJar.storage("a.rocks", "rocks")
-                .says("requires jdk.incubator.vector;")
+                .directive("requires jdk.incubator.vector;")
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(
                 List.of(
@@ -424,7 +424,7 @@ class PluginDirectoriesTest {
     void pluginsDoNotSeeEachOthersLibraries() throws Exception {
         for (String name : List.of("rocks", "stones")) {
             Path library = PluginJar.module("some.library")
-                    .says("exports some.library;")
+                    .directive("exports some.library;")
                     .source(
                             "some.library.Words",
                             "package some.library; public class Words { public static final String TEXT = \"\" + \""
@@ -436,7 +436,7 @@ class PluginDirectoriesTest {
                             "",
                             "if (!some.library.Words.TEXT.equals(\"" + name + "\"))"
                                     + " throw new IllegalStateException(some.library.Words.TEXT);")
-                    .says("requires some.library;")
+                    .directive("requires some.library;")
                     .against(library)
                     .write(jar("storage-" + name + "/a.jar"));
         }
@@ -449,7 +449,7 @@ class PluginDirectoriesTest {
         ModuleLayer above = layerWith(library("theirs").write(directory.resolve("theirs/library.jar")));
         Path own = library("own").write(jar("storage-rocks/library.jar"));
         PluginJar.storage("a.rocks", "rocks")
-                .says("requires some.library;")
+                .directive("requires some.library;")
                 .against(own)
                 .write(jar("storage-rocks/a.jar"));
         List<String> faults = new ArrayList<>();
@@ -470,7 +470,7 @@ class PluginDirectoriesTest {
 
     private static PluginJar library(String text) {
         return PluginJar.module("some.library")
-                .says("exports some.library;")
+                .directive("exports some.library;")
                 .source(
                         "some.library.Words",
                         "package some.library; public class Words { public static final String TEXT = \"" + text
@@ -561,7 +561,7 @@ class PluginDirectoriesTest {
                         "rocks",
                         "new io.zookit.spi.Setting(\"a b\", \"1\", \"d\"), new io.zookit.spi.Setting(\"c\", \"x\", \"\")",
                         "context.settings().number(\"c\", 0, 9);")
-                .says("exports a.rocks;")
+                .directive("exports a.rocks;")
                 .resource("META-INF/services/io.zookit.spi.storage.StorageProvider", "a.rocks.Other\n")
                 .write(jar("storage-rocks/a.jar"));
         assertEquals(

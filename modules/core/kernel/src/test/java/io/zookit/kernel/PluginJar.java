@@ -50,8 +50,8 @@ final class PluginJar {
                 + "        new Class<?>[] {" + product
                 + ".class}, (proxy, method, arguments) -> method.getName().equals(\"scheme\") ? id() : null);\n  }\n}\n";
         return module(module)
-                .says("requires io.zookit.spi;")
-                .says("provides " + service + " with " + provider + ";")
+                .directive("requires io.zookit.spi;")
+                .directive("provides " + service + " with " + provider + ";")
                 .source(provider, source)
                 .resource("META-INF/services/" + service, provider + "\n");
     }
@@ -89,7 +89,7 @@ final class PluginJar {
     }
 
     /** Adds a line of the module's descriptor. */
-    PluginJar says(String directive) {
+    PluginJar directive(String directive) {
         directives.add(directive);
         return this;
     }

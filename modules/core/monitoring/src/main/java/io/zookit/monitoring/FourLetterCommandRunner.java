@@ -52,15 +52,15 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     private static final long STUCK_MILLIS = 60_000;
 
     private static final long PAUSE_MILLIS = 20;
-    private static final int ASKED_MAX = 64;
+    private static final int QUEUED_MAX = 64;
     private static final long IDLE_SECONDS = 10;
 
     private final Machine machine;
     private final Consumer<Consumer<@Nullable EnsembleFacts>> ensemble;
     private final Runnable announce;
     private final ServerClock clock;
-    private final ThreadPoolExecutor asking;
-    private final Queue<QueuedCommand> asked = new ConcurrentLinkedQueue<>();
+    private final ThreadPoolExecutor factsExecutor;
+    private final Queue<QueuedCommand> readyCommands = new ConcurrentLinkedQueue<>();
     private final ArrayDeque<Response> unfinished = new ArrayDeque<>();
     private @Nullable ServerFacts facts;
     private boolean paused;
@@ -81,9 +81,9 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         this.ensemble = ensemble;
         this.announce = announce;
         this.clock = clock;
-        this.asking = new ThreadPoolExecutor(
-                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(ASKED_MAX), threads);
-        asking.allowCoreThreadTimeOut(true);
+        this.factsExecutor = new ThreadPoolExecutor(
+                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUED_MAX), threads);
+        factsExecutor.allowCoreThreadTimeOut(true);
     }
 
     /** A pending command whose process and host information has been collected. */
@@ -130,12 +130,12 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     /** Starts a command, which is the first and only request on its connection. */
     public void submit(CommandClient connection, FourLetterCommand command) {
-        if (!command.asksMachine()) {
-            begin(connection, command, MachineFacts.NOT_ASKED);
+        if (!command.needsMachineFacts()) {
+            begin(connection, command, MachineFacts.NOT_COLLECTED);
             return;
         }
         try {
-            asking.execute(() -> askMachine(connection, command));
+            factsExecutor.execute(() -> collectFacts(connection, command));
         } catch (RejectedExecutionException busy) {
             LOG.warn(
                     "{}: rejecting {}: too many concurrent four-letter commands",
@@ -152,11 +152,11 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         }
     }
 
-    private void askMachine(CommandClient connection, FourLetterCommand command) {
+    private void collectFacts(CommandClient connection, FourLetterCommand command) {
         try {
             MachineFacts found = machine.facts();
-            ensemble.accept(stands -> {
-                asked.add(new QueuedCommand(connection, command, found.with(stands)));
+            ensemble.accept(ensembleFacts -> {
+                readyCommands.add(new QueuedCommand(connection, command, found.with(ensembleFacts)));
                 announce.run();
             });
         } catch (RuntimeException failure) {
@@ -170,9 +170,9 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     }
 
     private void begin(CommandClient connection, FourLetterCommand command, MachineFacts found) {
-        ServerFacts told = Objects.requireNonNull(facts, "facts");
-        boolean serves = told.serves() || told.readsOnly();
-        Stream<String> text = serves || !command.needsLeader() ? command.answer(told, found) : Stream.of(NOT_SERVING);
+        ServerFacts serverFacts = Objects.requireNonNull(facts, "facts");
+        boolean serves = serverFacts.serves() || serverFacts.readsOnly();
+        Stream<String> text = serves || !command.needsLeader() ? command.answer(serverFacts, found) : Stream.of(NOT_SERVING);
         Response answer = new Response(connection, text.iterator(), clock.monotonicMillis());
         answer.send();
         if (!answer.pieces.hasNext() && answer.unreadBytes <= SHORT_BYTES_MAX) {
@@ -197,7 +197,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     public void continueResponses() {
         paused = false;
         QueuedCommand next;
-        while ((next = asked.poll()) != null) {
+        while ((next = readyCommands.poll()) != null) {
             begin(next.connection(), next.command(), next.machine());
         }
         for (int left = unfinished.size(); left > 0; left--) {
@@ -236,6 +236,6 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     @Override
     public void close() {
-        asking.shutdownNow();
+        factsExecutor.shutdownNow();
     }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe, but must not be called from a pipeline thread.
  */
 public final class Inspection {
-    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private final ServerFacts facts;
     private final Metrics metrics;
@@ -87,7 +87,7 @@ public final class Inspection {
      */
     public List<Metric> metrics() {
         MachineFacts found = MachineFacts.of(machine.openFiles(), machine.openFilesMax(), machine.plugins());
-        Measurements measurements = askWithEnsemble(stands -> metrics.of(facts, found.with(stands)));
+        Measurements measurements = callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, found.with(ensembleFacts)));
         return metrics.samples(measurements, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
     }
 
@@ -163,21 +163,21 @@ public final class Inspection {
         InetSocketAddress address = clients.get();
         int securePort = secureClients.get().map(InetSocketAddress::getPort).orElse(-1);
         ProcessFacts process = new ProcessFacts(
-                command.asksSettings() ? machine.startConfiguration() : "",
-                command.asksSettings() ? machine.properties() : Map.of(),
+                command.needsSettings() ? machine.startConfiguration() : "",
+                command.needsSettings() ? machine.properties() : Map.of(),
                 address.getHostString() + ":" + address.getPort(),
                 securePort);
-        MachineFacts found = command.asksMachine() ? machine.facts() : MachineFacts.NOT_ASKED;
-        List<ObserverFacts> observing = command.asksObservers() ? observing(command.resetsObservers()) : List.of();
-        CommandAnswer begun = askWithEnsemble(stands ->
-                command.answer(new CommandContext(facts, found.with(stands), process, observing, parameters)));
+        MachineFacts found = command.needsMachineFacts() ? machine.facts() : MachineFacts.NOT_COLLECTED;
+        List<ObserverFacts> observing = command.needsObservers() ? observing(command.resetsObservers()) : List.of();
+        CommandAnswer begun = callWithEnsembleFacts(ensembleFacts ->
+                command.answer(new CommandContext(facts, found.with(ensembleFacts), process, observing, parameters)));
         return ChunkedResult.completed(begun, step -> callOnStateThread(step::getAsBoolean));
     }
 
     private List<ObserverFacts> observing(boolean reset) {
-        CompletableFuture<List<ObserverFacts>> told = new CompletableFuture<>();
-        observers.accept(reset, told::complete);
-        return await(told);
+        CompletableFuture<List<ObserverFacts>> result = new CompletableFuture<>();
+        observers.accept(reset, result::complete);
+        return await(result);
     }
 
     /**
@@ -186,15 +186,15 @@ public final class Inspection {
      * @throws ServerBusyException if the state thread does not respond in time, or if the query itself throws this
      *     exception
      */
-    public <T> T callOnStateThread(Supplier<T> question) {
-        return askWithEnsemble(stands -> question.get());
+    public <T> T callOnStateThread(Supplier<T> query) {
+        return callWithEnsembleFacts(ensembleFacts -> query.get());
     }
 
-    private <T> T askWithEnsemble(Function<@Nullable EnsembleFacts, T> question) {
+    private <T> T callWithEnsembleFacts(Function<@Nullable EnsembleFacts, T> query) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        owner.accept(stands -> {
+        owner.accept(ensembleFacts -> {
             try {
-                answer.complete(question.apply(stands));
+                answer.complete(query.apply(ensembleFacts));
             } catch (RuntimeException failure) {
                 // A failed query must not stop the server.
                 answer.completeExceptionally(failure);
@@ -205,9 +205,9 @@ public final class Inspection {
 
     private static <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException silent) {
-            throw new ServerBusyException("the server has not responded for " + PATIENCE_MILLIS + " ms");
+            throw new ServerBusyException("the server has not responded for " + TIMEOUT_MILLIS + " ms");
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw new ServerBusyException("the calling thread was interrupted");

@@ -11,7 +11,7 @@ class ConnectionStatisticsTest {
 
     private final ConnectionStatistics statistics = new ConnectionStatistics();
 
-    private static String told(ConnectionStatistics of) {
+    private static String describe(ConnectionStatistics of) {
         return List.of(
                         of.received(),
                         of.sent(),
@@ -31,7 +31,7 @@ class ConnectionStatisticsTest {
         statistics.countSent();
         statistics.answered(OpCode.GET_DATA, 5, 12, 17 * NANOS_PER_MILLI, 4 * NANOS_PER_MILLI);
         statistics.answered(OpCode.PING, -2, 13, 18 * NANOS_PER_MILLI, NANOS_PER_MILLI);
-        assertEquals("[2, 1, PING, 5, 13, 18, 1, Latency[min=1, average=2.5, max=4]]", told(statistics));
+        assertEquals("[2, 1, PING, 5, 13, 18, 1, Latency[min=1, average=2.5, max=4]]", describe(statistics));
         statistics.answered(null, 6, 14, 19 * NANOS_PER_MILLI, NANOS_PER_MILLI);
         assertEquals("NA", statistics.lastOperation());
     }
@@ -42,7 +42,7 @@ class ConnectionStatisticsTest {
         statistics.countSent();
         statistics.answered(OpCode.GET_DATA, 5, 12, 17 * NANOS_PER_MILLI, 4 * NANOS_PER_MILLI);
         statistics.reset();
-        assertEquals(told(new ConnectionStatistics()), told(statistics));
+        assertEquals(describe(new ConnectionStatistics()), describe(statistics));
         statistics.answered(OpCode.GET_DATA, 6, 13, 18 * NANOS_PER_MILLI, 9 * NANOS_PER_MILLI);
         assertEquals("Latency[min=9, average=9.0, max=9]", statistics.latency().toString());
     }

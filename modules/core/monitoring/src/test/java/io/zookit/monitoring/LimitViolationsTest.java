@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class LimitViolationsTest {
     private final LimitViolations violations = new LimitViolations(new Clock());
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger messagesBuilt = new AtomicInteger();
     /** As on a machine whose monotonic clock begins below 0. */
     private long nowMillis = -500;
 
@@ -30,7 +30,7 @@ class LimitViolationsTest {
     }
 
     private void bite(Limit limit) {
-        violations.exceeded(limit, () -> "bite " + asked.incrementAndGet());
+        violations.exceeded(limit, () -> "bite " + messagesBuilt.incrementAndGet());
     }
 
     @Test
@@ -39,13 +39,13 @@ class LimitViolationsTest {
             bite(Limit.CONNECTIONS);
         }
         assertEquals(1_000, violations.count(Limit.CONNECTIONS));
-        assertEquals(1, asked.get());
+        assertEquals(1, messagesBuilt.get());
         nowMillis += 59_999;
         bite(Limit.CONNECTIONS);
-        assertEquals(1, asked.get());
+        assertEquals(1, messagesBuilt.get());
         nowMillis += 1;
         bite(Limit.CONNECTIONS);
-        assertEquals(2, asked.get());
+        assertEquals(2, messagesBuilt.get());
     }
 
     /** The clock is read between two bites, where another thread may come in. */
@@ -75,14 +75,14 @@ class LimitViolationsTest {
         for (Thread thread : biting) {
             thread.join();
         }
-        assertEquals(rounds, asked.get());
+        assertEquals(rounds, messagesBuilt.get());
     }
 
     @Test
     void oneLimitDoesNotSilenceAnother() {
         bite(Limit.CONNECTIONS);
         bite(Limit.QUOTA);
-        assertEquals(2, asked.get());
+        assertEquals(2, messagesBuilt.get());
     }
 
     @Test

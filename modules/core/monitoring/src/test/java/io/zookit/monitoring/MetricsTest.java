@@ -16,7 +16,7 @@ class MetricsTest {
     private final Metrics metrics = new Metrics(statistics, new LimitViolations(ServerClock.system()));
 
     private Map<String, Number> lines() {
-        return metrics.lines(facts, MachineFacts.NOT_ASKED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0)));
+        return metrics.lines(facts, MachineFacts.NOT_COLLECTED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0)));
     }
 
     @Test

@@ -19,10 +19,10 @@ class StatisticsTest {
 
     private final Statistics statistics = new Statistics();
 
-    private static Map<String, Number> lines(Statistics told) {
+    private static Map<String, Number> lines(Statistics source) {
         Measurements measurements = new Measurements();
-        told.writeTo(measurements);
-        told.consensus().writeTo(measurements);
+        source.writeTo(measurements);
+        source.consensus().writeTo(measurements);
         return new MetricCatalog().lines(measurements);
     }
 
@@ -67,9 +67,9 @@ class StatisticsTest {
     @Test
     void countersAreReportedByName() {
         countEverything();
-        Map<String, Number> told = new TreeMap<>(lines(statistics));
-        told.values().removeIf(number -> number.doubleValue() == 0);
-        told.keySet().removeIf(name -> name.matches("(avg|min|max|cnt|p[0-9]+)_.*"));
+        Map<String, Number> reported = new TreeMap<>(lines(statistics));
+        reported.values().removeIf(number -> number.doubleValue() == 0);
+        reported.keySet().removeIf(name -> name.matches("(avg|min|max|cnt|p[0-9]+)_.*"));
         assertEquals(
                 "{commit_count=1, connection_drop_count=1, connection_request_count=1, connection_revalidate_count=1, diff_count=1,"
                         + " last_client_response_size=100, learner_commit_received_count=1, learner_proposal_received_count=1,"
@@ -82,7 +82,7 @@ class StatisticsTest {
                         + " sum_propagation_latency=16, sum_quorum_ack_latency=7, sum_readlatency=4, sum_restore_time=2003,"
                         + " sum_snapshottime=2002, sum_sync_processor_batch_size=2001, sum_updatelatency=2,"
                         + " sync_processor_request_queued=2001, watch_bytes=30}",
-                told.toString());
+                reported.toString());
     }
 
     @Test

@@ -28,7 +28,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
      * The maximum number of changes examined for one response, so that other requests are not delayed. The limit is
      * exceeded only to complete a transaction.
      */
-    private static final int LOOKS_MAX = 4_000;
+    private static final int SCANNED_MAX = 4_000;
 
     private static final int PATH_CHARACTERS_MAX = 16 << 10;
 
@@ -59,8 +59,8 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         }
         reply.writeLong(knownAfter);
         reply.writeLong(upTo);
-        reply.writeInt(part.told.size());
-        for (RecentChanges.Change change : part.told) {
+        reply.writeInt(part.matches.size());
+        for (RecentChanges.Change change : part.matches) {
             reply.writeInt(typeOf(change.kind()).code());
             reply.writeLong(change.zxid());
             reply.writeString(change.path());
@@ -78,10 +78,10 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
 
     /** Collects the changes for one response. */
     private static final class Part {
-        private final List<RecentChanges.Change> told = new ArrayList<>();
+        private final List<RecentChanges.Change> matches = new ArrayList<>();
         private final String path;
         private final ReadContext context;
-        private int looks;
+        private int scanned;
         private int characters;
 
         Part(String path, ReadContext context) {
@@ -90,17 +90,17 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         }
 
         boolean take(RecentChanges.Change change) {
-            looks++;
+            scanned++;
             if (isWatched(change.path())
                     && context.check()
                             .allows(
                                     change.acl(),
                                     Permissions.READ,
                                     context.caller().identities())) {
-                told.add(change);
+                matches.add(change);
                 characters += change.path().length();
             }
-            return looks < LOOKS_MAX && characters < PATH_CHARACTERS_MAX;
+            return scanned < SCANNED_MAX && characters < PATH_CHARACTERS_MAX;
         }
 
         private boolean isWatched(String changed) {

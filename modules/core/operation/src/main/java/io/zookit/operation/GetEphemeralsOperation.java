@@ -24,9 +24,9 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
 
     @Override
     public ErrorCode answer(NameRequest request, ReadContext context, JuteWriter reply) {
-        String asked = request.path();
+        String requested = request.path();
         // A prefix that is empty or the root after trimming matches everything. Any other prefix is used untrimmed.
-        String prefix = asked == null || isBlankOrRoot(asked.trim()) ? "" : asked;
+        String prefix = requested == null || isBlankOrRoot(requested.trim()) ? "" : requested;
         List<String> found = new ArrayList<>();
         for (String path : context.tree().ephemerals(context.caller().sessionId())) {
             if (path.startsWith(prefix)) {

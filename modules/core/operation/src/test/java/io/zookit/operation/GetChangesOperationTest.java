@@ -58,7 +58,7 @@ class GetChangesOperationTest {
     /** What an answer holds. */
     private record Answer(long knownAfter, long upTo, List<String> changes) {}
 
-    private Answer ask(String path, long since) {
+    private Answer getChanges(String path, long since) {
         JuteWriter request = new JuteWriter(64);
         request.writeString(path);
         request.writeLong(since);
@@ -92,9 +92,9 @@ class GetChangesOperationTest {
         apply(new Txn.SetData(OpCode.SET_DATA, "/a", new byte[1], 1));
         apply(new Txn.Delete(OpCode.DELETE, "/a/secret"));
         apply(new Txn.Delete(OpCode.DELETE, "/a/b"));
-        assertEquals(new Answer(0, 7, List.of("1 1 /a", "1 2 /a/b", "3 5 /a", "2 7 /a/b")), ask("/a", 0));
-        assertEquals(new Answer(0, 7, List.of("2 7 /a/b")), ask("/", 5));
-        assertEquals(new Answer(0, 7, List.of()), ask("/a", 7));
+        assertEquals(new Answer(0, 7, List.of("1 1 /a", "1 2 /a/b", "3 5 /a", "2 7 /a/b")), getChanges("/a", 0));
+        assertEquals(new Answer(0, 7, List.of("2 7 /a/b")), getChanges("/", 5));
+        assertEquals(new Answer(0, 7, List.of()), getChanges("/a", 7));
     }
 
     @Test
@@ -107,7 +107,7 @@ class GetChangesOperationTest {
         long upTo = 0;
         int parts = 0;
         while (upTo < tree.lastZxid()) {
-            Answer part = ask("/a", upTo);
+            Answer part = getChanges("/a", upTo);
             all.addAll(part.changes());
             upTo = part.upTo();
             parts++;
@@ -120,18 +120,18 @@ class GetChangesOperationTest {
     @Test
     void zxidOfAnotherHistoryReturnsNoChanges() {
         create("/a", Acl.OPEN_UNSAFE);
-        assertEquals(new Answer(ChangesRequest.UNKNOWN_HISTORY, 200, List.of()), ask("/a", 200));
+        assertEquals(new Answer(ChangesRequest.UNKNOWN_HISTORY, 200, List.of()), getChanges("/a", 200));
         zxid = 1L << 32;
         create("/a/b", Acl.OPEN_UNSAFE);
-        assertEquals(new Answer(ChangesRequest.UNKNOWN_HISTORY, 200, List.of()), ask("/a", 200));
-        assertEquals(1, ask("/a", 1).changes().size());
+        assertEquals(new Answer(ChangesRequest.UNKNOWN_HISTORY, 200, List.of()), getChanges("/a", 200));
+        assertEquals(1, getChanges("/a", 1).changes().size());
     }
 
     @Test
     void changesBeforeRetainedHistoryAreNotReturned() {
         tree.recentChanges().unknownUpTo(3);
         create("/a", Acl.OPEN_UNSAFE);
-        Answer answer = ask("/a", 2);
+        Answer answer = getChanges("/a", 2);
         assertTrue(answer.changes().isEmpty());
         assertEquals(3, answer.knownAfter());
     }

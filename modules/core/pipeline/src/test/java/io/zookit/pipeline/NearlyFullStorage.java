@@ -9,7 +9,7 @@ import java.util.List;
 /** A storage that only says how much room it has. */
 public final class NearlyFullStorage implements Storage {
     private long usableBytes;
-    private int looks;
+    private int spaceChecks;
 
     /** There is no room yet. */
     public NearlyFullStorage() {}
@@ -18,13 +18,13 @@ public final class NearlyFullStorage implements Storage {
         usableBytes = bytes;
     }
 
-    public int looks() {
-        return looks;
+    public int spaceChecks() {
+        return spaceChecks;
     }
 
     @Override
     public long usableBytes() {
-        looks++;
+        spaceChecks++;
         return usableBytes;
     }
 

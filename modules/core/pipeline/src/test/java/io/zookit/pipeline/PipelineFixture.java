@@ -249,7 +249,7 @@ public final class PipelineFixture {
     }
 
     /** A client has shown itself. */
-    public void heard(Client client) {
+    public void touch(Client client) {
         sessions.markActive(client.connection);
         sessions.touchActive();
     }

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 
 /** A consensus that writes down what it is asked to do, one line each. */
 public final class RecordingConsensus implements EnsembleConsensus {
-    private final List<String> said = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
     private ForwardedRequest lastForwarded;
 
     /** What was asked since the last time. */
-    public List<String> said() {
-        List<String> lines = List.copyOf(said);
-        said.clear();
+    public List<String> drainCalls() {
+        List<String> lines = List.copyOf(calls);
+        calls.clear();
         return lines;
     }
 
@@ -45,30 +45,30 @@ public final class RecordingConsensus implements EnsembleConsensus {
     @Override
     public void propose(long zxid, byte[] record) {
         LoggedTxn logged = TxnCodec.read(JuteReader.of(record));
-        said.add("propose " + logged.txn().getClass().getSimpleName()
+        calls.add("propose " + logged.txn().getClass().getSimpleName()
                 + session(logged.header().sessionId()));
     }
 
     @Override
     public void forward(ForwardedRequest request) {
         OpCode code = OpCode.ofCode(request.opCode());
-        said.add("forward " + (code == null ? "MOVE" : code) + session(request.sessionId()));
+        calls.add("forward " + (code == null ? "MOVE" : code) + session(request.sessionId()));
         lastForwarded = request;
     }
 
     @Override
     public void touched(long sessionId, int timeoutMillis) {
-        said.add("touched" + session(sessionId));
+        calls.add("touched" + session(sessionId));
     }
 
     @Override
     public void revalidate(long sessionId, int timeoutMillis) {
-        said.add("revalidate" + session(sessionId));
+        calls.add("revalidate" + session(sessionId));
     }
 
     @Override
     public void revalidated(long learner, long sessionId, boolean valid) {
-        said.add("revalidated" + session(sessionId) + " " + valid);
+        calls.add("revalidated" + session(sessionId) + " " + valid);
     }
 
     @Override
@@ -79,18 +79,18 @@ public final class RecordingConsensus implements EnsembleConsensus {
 
     @Override
     public void renewLeases(List<TouchedSession> sessions) {
-        said.add("renew"
+        calls.add("renew"
                 + sessions.stream().map(each -> session(each.sessionId())).collect(Collectors.joining()));
     }
 
     @Override
     public void confirmLeasesFor(long learner, List<Long> refused) {
-        said.add("confirm for " + learner + " without " + refused);
+        calls.add("confirm for " + learner + " without " + refused);
     }
 
     @Override
     public void confirmLeases(List<Long> refused) {
-        said.add("confirm without " + refused);
+        calls.add("confirm without " + refused);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class RecordingConsensus implements EnsembleConsensus {
     }
 
     @Override
-    public void facts(Consumer<EnsembleFacts> taker) {}
+    public void facts(Consumer<EnsembleFacts> consumer) {}
 
     @Override
     public void stateReloaded() {}

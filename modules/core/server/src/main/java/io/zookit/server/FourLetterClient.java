@@ -16,7 +16,7 @@ final class FourLetterClient {
      *
      * @throws IOException if the server does not respond in time
      */
-    static String ask(String host, int port, String word) throws IOException {
+    static String send(String host, int port, String word) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);

@@ -76,8 +76,8 @@ final class InProcessConnection {
         }
         gone = true;
         ended.accept(this);
-        server.tellClosed();
-        client.tellClosed();
+        server.notifyClosed();
+        client.notifyClosed();
     }
 
     /** Runs a receiver callback. An exception closes only this connection. */
@@ -100,7 +100,7 @@ final class InProcessConnection {
         private final Deque<ByteBuffer> incoming = new ArrayDeque<>();
 
         private long incomingBytes;
-        private boolean offerAsked;
+        private boolean offerScheduled;
         private volatile boolean closing;
         // The remaining fields are accessed only by the transport's thread.
         private boolean stopped;
@@ -129,14 +129,14 @@ final class InProcessConnection {
         }
 
         private void take(ByteBuffer bytes) {
-            boolean ask;
+            boolean mustSchedule;
             synchronized (incoming) {
                 incoming.add(bytes);
                 incomingBytes += bytes.remaining();
-                ask = !offerAsked;
-                offerAsked = true;
+                mustSchedule = !offerScheduled;
+                offerScheduled = true;
             }
-            if (ask) {
+            if (mustSchedule) {
                 home.execute(this::offer);
             }
         }
@@ -162,7 +162,7 @@ final class InProcessConnection {
 
         private void offer() {
             synchronized (incoming) {
-                offerAsked = false;
+                offerScheduled = false;
             }
             heldBack = other().leftBytes() > LEFT_BYTES_MAX;
             if (!gone && !closing && !stopped && !heldBack) {
@@ -233,7 +233,7 @@ final class InProcessConnection {
             }
         }
 
-        private void tellClosed() {
+        private void notifyClosed() {
             closing = true;
             ByteReceiver to = receiver;
             if (to != null) {

@@ -63,13 +63,13 @@ public final class Main {
 
     private static int carryOut(ServerCommandLine invocation) throws IOException {
         String word = invocation.word();
-        if (invocation.asksForHelp()) {
+        if (invocation.isHelpRequested()) {
             System.out.print(ServerCommandLine.USAGE);
-        } else if (invocation.asksForVersion()) {
+        } else if (invocation.isVersionRequested()) {
             System.out.println(ServerVersion.line());
         } else if (word != null) {
-            System.out.print(FourLetterClient.ask(invocation.host(), invocation.port(), word));
-        } else if (invocation.asksForPlugins()) {
+            System.out.print(FourLetterClient.send(invocation.host(), invocation.port(), word));
+        } else if (invocation.isPluginListRequested()) {
             listPlugins(invocation);
         } else if (invocation.arguments().isEmpty()) {
             return misused("");

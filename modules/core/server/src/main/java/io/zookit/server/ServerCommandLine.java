@@ -108,15 +108,15 @@ final class ServerCommandLine {
         }
     }
 
-    boolean asksForHelp() {
+    boolean isHelpRequested() {
         return options.containsKey(HELP);
     }
 
-    boolean asksForVersion() {
+    boolean isVersionRequested() {
         return options.containsKey(VERSION);
     }
 
-    boolean asksForPlugins() {
+    boolean isPluginListRequested() {
         return options.containsKey(LIST_PLUGINS);
     }
 

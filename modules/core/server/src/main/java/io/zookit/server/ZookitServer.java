@@ -92,7 +92,7 @@ public final class ZookitServer implements AutoCloseable {
             // Read this before closing anything, because closing may cause further failures.
             Throwable reason = server.reason;
             if (reason == null) {
-                server.tellBlame(failure);
+                server.logStartupFailure(failure);
             }
             server.audit.serverFailedToStart();
             server.closeAfter(failure);
@@ -322,7 +322,7 @@ public final class ZookitServer implements AutoCloseable {
      * Logs the plugin that caused a startup failure. Configuration errors are not logged here, because their message
      * already names the cause and the caller receives that message.
      */
-    private void tellBlame(Throwable failure) {
+    private void logStartupFailure(Throwable failure) {
         if (!(failure instanceof StartException)) {
             blamed(failure).ifPresent(plugin -> LOG.error("Startup failed{}: {}", plugin, failure.toString()));
         }

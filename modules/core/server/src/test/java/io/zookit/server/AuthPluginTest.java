@@ -168,12 +168,12 @@ class AuthPluginTest {
 
                 @Override
                 public AuthStep step(byte[] credentials) {
-                    String said = new String(credentials, StandardCharsets.UTF_8);
+                    String text = new String(credentials, StandardCharsets.UTF_8);
                     if (name.isEmpty()) {
-                        name = said;
+                        name = text;
                         return new AuthStep.Continue(bytes("who is " + name + "?"));
                     }
-                    return said.equals("me")
+                    return text.equals("me")
                             ? new AuthStep.Identities(List.of(name), valid::get)
                             : new AuthStep.Denied("somebody else");
                 }

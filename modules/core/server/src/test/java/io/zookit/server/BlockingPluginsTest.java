@@ -48,7 +48,7 @@ class BlockingPluginsTest {
                 servers.add(server);
                 RawClient client = RawClient.connect(server.clientAddress());
                 clients.add(client);
-                ask(client, method);
+                triggerCall(client, method);
             }
             log.await("(requests) has waited 5000 ms for the plugin auth/slow in ", "BlockingPluginsTest.pauseIn(");
             log.await("(requests) has waited 5000 ms for the plugin auth/slow in ");
@@ -67,7 +67,7 @@ class BlockingPluginsTest {
     }
 
     /** Has a client come, and ask for what makes the server call the method. */
-    private static void ask(RawClient client, String method) {
+    private static void triggerCall(RawClient client, String method) {
         if (method.equals("sync")) {
             // The session is the first transaction.
             client.send(writer -> {

@@ -214,8 +214,8 @@ class EnsembleTest {
             ensemble.stop(1);
             ensemble.stop(2);
             ensemble.awaitAnswer(0, "srvr", "This ZooKeeper instance is not currently serving requests");
-            assertEquals("null", ensemble.ask(0, "isro"));
-            assertEquals("imok", ensemble.ask(0, "ruok"));
+            assertEquals("null", ensemble.sendCommand(0, "isro"));
+            assertEquals("imok", ensemble.sendCommand(0, "ruok"));
             try (RawClient refused = RawClient.connect(ensemble.address(0))) {
                 refused.send(body -> {
                     body.writeInt(0);

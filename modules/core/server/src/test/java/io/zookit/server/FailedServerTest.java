@@ -49,9 +49,9 @@ class FailedServerTest {
     @Test
     void failureDuringStartupIsReportedWithItsCause() {
         broken.set(new IllegalStateException("no deadline"));
-        ServerFailedException told = assertThrows(ServerFailedException.class, () -> start("plugin.session", "breaking")
+        ServerFailedException thrown = assertThrows(ServerFailedException.class, () -> start("plugin.session", "breaking")
                 .awaitStop());
-        assertSame(broken.get(), told.getCause());
+        assertSame(broken.get(), thrown.getCause());
     }
 
     /** The trace of a failure may be of a library that many plugins have. */

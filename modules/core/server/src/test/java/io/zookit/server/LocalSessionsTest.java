@@ -100,7 +100,7 @@ class LocalSessionsTest {
                 try (RawClient client = RawClient.open(ensemble.address(place))) {
                     assertEquals(0, client.exists("/", true).error());
                     assertEquals(0, client.getData("/", false).error());
-                    String mntr = ensemble.ask(place, "mntr");
+                    String mntr = ensemble.sendCommand(place, "mntr");
                     assertTrue(mntr.contains("zk_local_sessions\t" + (place == 0 ? 2 : 1) + "\n"), mntr);
                     assertTrue(mntr.contains("zk_global_sessions\t0\n"), mntr);
                     assertEquals(before, zxid(client));
@@ -202,9 +202,9 @@ class LocalSessionsTest {
                     assertEquals(before + 2, zxid(first), "createSession, then create");
                     assertEquals(0, first.create(path + "-more", "", EPHEMERAL).error());
                     assertEquals(before + 3, zxid(first));
-                    String mntr = ensemble.ask(place, "mntr");
+                    String mntr = ensemble.sendCommand(place, "mntr");
                     assertTrue(mntr.contains("zk_global_sessions\t1\n"), mntr);
-                    String dump = ensemble.ask(place, "dump");
+                    String dump = ensemble.sendCommand(place, "dump");
                     String ofAll = place == leader ? "\nGlobal Session Sets (1)/(1):\n" : "\nGlobal Sessions(1):\n0x";
                     assertTrue(dump.contains("\nLocal Session Sets (") && dump.contains(ofAll), dump);
                     sync(other);
@@ -242,7 +242,7 @@ class LocalSessionsTest {
                 try (RawClient client = RawClient.open(ensemble.address(place))) {
                     Frame reply = multi(client, "/several-" + place);
                     assertEquals(CREATE_RESULT, reply.reader().readInt());
-                    String mntr = ensemble.ask(place, "mntr");
+                    String mntr = ensemble.sendCommand(place, "mntr");
                     assertTrue(mntr.contains("zk_local_sessions\t0\n"), mntr);
                     assertEquals(
                             0, client.exists("/several-" + place + "-1", false).error());
@@ -274,7 +274,7 @@ class LocalSessionsTest {
                     assertEquals(
                             ErrorCode.NO_NODE.code(),
                             looking.exists(path + "-second", false).error());
-                    String mntr = ensemble.ask(place, "mntr");
+                    String mntr = ensemble.sendCommand(place, "mntr");
                     assertTrue(mntr.contains("zk_global_sessions\t0\n"), mntr);
                 }
             }

@@ -23,7 +23,7 @@ class RecoveryPortTest {
         return port;
     }
 
-    private static String ask(RecoveryPort port, String text) throws IOException {
+    private static String sendCommand(RecoveryPort port, String text) throws IOException {
         InetSocketAddress address = port.bound();
         try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
             socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
@@ -34,12 +34,12 @@ class RecoveryPortTest {
     @Test
     void reportsLivenessButServesNoClientYet() throws IOException {
         try (RecoveryPort port = port(0)) {
-            assertEquals("imok", ask(port, "ruok"));
+            assertEquals("imok", sendCommand(port, "ruok"));
             assertEquals(
                     "This ZooKeeper instance is not currently serving requests\nreading: 7 znodes\n",
-                    ask(port, "srvr"));
-            assertEquals("wchs is not executed because it is not in the whitelist.\n", ask(port, "wchs"));
-            assertEquals("", ask(port, "\0\0\0\055"));
+                    sendCommand(port, "srvr"));
+            assertEquals("wchs is not executed because it is not in the whitelist.\n", sendCommand(port, "wchs"));
+            assertEquals("", sendCommand(port, "\0\0\0\055"));
         }
     }
 

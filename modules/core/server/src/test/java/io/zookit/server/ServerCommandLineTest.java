@@ -17,7 +17,7 @@ class ServerCommandLineTest {
         assertEquals(List.of("2181", "/data", "2000", "60"), plain.arguments());
         assertNull(plain.plugins());
         assertNull(plain.word());
-        assertFalse(plain.asksForHelp() || plain.asksForVersion() || plain.asksForPlugins());
+        assertFalse(plain.isHelpRequested() || plain.isVersionRequested() || plain.isPluginListRequested());
     }
 
     @Test
@@ -26,7 +26,7 @@ class ServerCommandLineTest {
                 ServerCommandLine.read("--plugins=a=b", "zoo.cfg", "--list-plugins", "--host", "-odd");
         assertEquals("a=b", mixed.plugins());
         assertEquals(List.of("zoo.cfg"), mixed.arguments());
-        assertTrue(mixed.asksForPlugins());
+        assertTrue(mixed.isPluginListRequested());
         assertEquals("-odd", mixed.host());
     }
 
@@ -39,10 +39,10 @@ class ServerCommandLineTest {
 
     @Test
     void helpAndVersionHaveShortNames() {
-        assertTrue(ServerCommandLine.read("-h").asksForHelp());
-        assertTrue(ServerCommandLine.read("--help").asksForHelp());
-        assertTrue(ServerCommandLine.read("-V").asksForVersion());
-        assertTrue(ServerCommandLine.read("--version").asksForVersion());
+        assertTrue(ServerCommandLine.read("-h").isHelpRequested());
+        assertTrue(ServerCommandLine.read("--help").isHelpRequested());
+        assertTrue(ServerCommandLine.read("-V").isVersionRequested());
+        assertTrue(ServerCommandLine.read("--version").isVersionRequested());
     }
 
     @Test

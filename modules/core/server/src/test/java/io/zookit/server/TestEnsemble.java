@@ -93,7 +93,7 @@ final class TestEnsemble implements AutoCloseable {
         long end = System.nanoTime() + PATIENCE_NANOS;
         while (IntStream.range(0, servers.size())
                 .noneMatch(place ->
-                        servers.get(place) != null && ask(place, "srvr").contains("Mode: leader"))) {
+                        servers.get(place) != null && sendCommand(place, "srvr").contains("Mode: leader"))) {
             if (System.nanoTime() - end > 0) {
                 throw new AssertionError("no leader was elected");
             }
@@ -119,7 +119,7 @@ final class TestEnsemble implements AutoCloseable {
     }
 
     /** What a server says to a four-letter word. */
-    String ask(int place, String word) {
+    String sendCommand(int place, String word) {
         try (RawClient client = RawClient.connect(address(place))) {
             client.sendBytes(RawClient.word(word));
             return client.readText();
@@ -138,20 +138,20 @@ final class TestEnsemble implements AutoCloseable {
     /** Waits until a server's answer contains a text. */
     void awaitAnswer(int place, String word, String text) {
         long end = System.nanoTime() + PATIENCE_NANOS;
-        String answer = ask(place, word);
+        String answer = sendCommand(place, word);
         while (!answer.contains(text)) {
             if (System.nanoTime() - end > 0) {
                 throw new AssertionError("server " + (place + 1) + " still answers " + word + " with " + answer);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
-            answer = ask(place, word);
+            answer = sendCommand(place, word);
         }
     }
 
     /** The place of the leader. */
     int leader() {
         for (int place = 0; place < servers.size(); place++) {
-            if (servers.get(place) != null && ask(place, "srvr").contains("Mode: leader")) {
+            if (servers.get(place) != null && sendCommand(place, "srvr").contains("Mode: leader")) {
                 return place;
             }
         }

@@ -30,11 +30,11 @@ class UnreadAnswersTest {
         try (TestServer server = start();
                 RawClient client = RawClient.open(server.address())) {
             create(client, "/long", LONG);
-            List<Integer> asked = new ArrayList<>();
+            List<Integer> xids = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
-                asked.add(get(client, "/long"));
+                xids.add(get(client, "/long"));
             }
-            for (int xid : asked) {
+            for (int xid : xids) {
                 RawClient.Frame reply = client.read();
                 assertEquals(xid, reply.xid());
                 assertEquals(LONG, reply.reader().readBuffer().length);

@@ -20,16 +20,16 @@ class WordsTest {
         try (TestServer server = TestServer.start(directory);
                 RawClient client = RawClient.open(server.address())) {
             client.create("/e", "", 1);
-            assertEquals("imok", ask(server, "ruok"));
-            assertEquals("rw", ask(server, "isro"));
-            String srvr = ask(server, "srvr");
+            assertEquals("imok", sendCommand(server, "ruok"));
+            assertEquals("rw", sendCommand(server, "isro"));
+            String srvr = sendCommand(server, "srvr");
             assertTrue(
                     srvr.matches(
                             "(?s)Zookeeper version: 3\\.9\\.6-zookit-[^,]+, built on \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC\n"
                                     + "Latency min/avg/max: \\d+/\\d+\\.\\d+/\\d+\nReceived: \\d+\nSent: \\d+\nConnections: 2\n"
                                     + "Outstanding: 0\nZxid: 0x2\nMode: standalone\nNode count: 6\n"),
                     srvr);
-            String stat = ask(server, "stat");
+            String stat = sendCommand(server, "stat");
             assertTrue(
                     stat.matches(
                             "(?s)Zookeeper version: .*\nClients:\n(?: /\\S+\\[\\d\\]\\(queued=\\d+,recved=\\d+,sent=\\d+\\)\n)+"
@@ -37,11 +37,11 @@ class WordsTest {
                     stat);
             String version = srvr.substring("Zookeeper version: ".length(), srvr.indexOf('\n') + 1);
             assertTrue(stat.startsWith("Zookeeper version: " + version), stat);
-            assertTrue(ask(server, "envi").startsWith("Environment:\nzookeeper.version=" + version));
-            assertTrue(ask(server, "mntr").startsWith("zk_version\t" + version));
+            assertTrue(sendCommand(server, "envi").startsWith("Environment:\nzookeeper.version=" + version));
+            assertTrue(sendCommand(server, "mntr").startsWith("zk_version\t" + version));
             client.exists("/w", true);
-            assertEquals("1 connections watching 1 paths\nTotal watches:1\n", ask(server, "wchs"));
-            String dump = ask(server, "dump");
+            assertEquals("1 connections watching 1 paths\nTotal watches:1\n", sendCommand(server, "wchs"));
+            String dump = sendCommand(server, "dump");
             assertTrue(dump.contains("\n0x" + Long.toHexString(client.session().sessionId()) + ":\n\t/e\n"), dump);
         }
     }
@@ -54,16 +54,16 @@ class WordsTest {
                 RawClient client = RawClient.open(server.address())) {
             client.create("/app", "x".repeat(length), 0);
             assertEquals(0, client.getData("/app", false).error());
-            String told = ask(server, "mntr").replaceFirst("(?s).*\nzk_sum_app_read_per_namespace\t(\\d+)\n.*", "$1");
-            assertEquals(length + 4 + 68, Integer.parseInt(told), "the data with its length, and the stat");
+            String response = sendCommand(server, "mntr").replaceFirst("(?s).*\nzk_sum_app_read_per_namespace\t(\\d+)\n.*", "$1");
+            assertEquals(length + 4 + 68, Integer.parseInt(response), "the data with its length, and the stat");
         }
     }
 
     @Test
     void disallowedCommandIsRejectedByName() throws IOException {
         try (TestServer server = TestServer.start(directory, "4lw.commands.whitelist", "mntr")) {
-            assertEquals("ruok is not executed because it is not in the whitelist.\n", ask(server, "ruok"));
-            assertTrue(ask(server, "srvr").contains("Mode: standalone"));
+            assertEquals("ruok is not executed because it is not in the whitelist.\n", sendCommand(server, "ruok"));
+            assertTrue(sendCommand(server, "srvr").contains("Mode: standalone"));
         }
     }
 
@@ -72,7 +72,7 @@ class WordsTest {
     void theTraceMaskIsKept() throws IOException {
         try (TestServer server = TestServer.start(directory);
                 Socket socket = new Socket()) {
-            assertEquals("306", ask(server, "gtmk"));
+            assertEquals("306", sendCommand(server, "gtmk"));
             socket.connect(server.address());
             socket.setTcpNoDelay(true);
             socket.getOutputStream().write("stmk".getBytes(StandardCharsets.US_ASCII));
@@ -80,7 +80,7 @@ class WordsTest {
                 socket.getOutputStream().write(next);
             }
             assertEquals("258", new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
-            assertEquals("258", ask(server, "gtmk"));
+            assertEquals("258", sendCommand(server, "gtmk"));
         }
     }
 
@@ -124,7 +124,7 @@ class WordsTest {
                     reader.setSoLinger(true, 0);
                 }
             }
-            assertEquals(4_001, ask(server, "wchp").lines().count());
+            assertEquals(4_001, sendCommand(server, "wchp").lines().count());
         }
     }
 
@@ -135,14 +135,14 @@ class WordsTest {
             client.create("/e", "", 1);
             client.exists("/w", true);
             String session = "0x" + Long.toHexString(client.session().sessionId());
-            assertEquals(session + "\n\t/w\n\n", ask(server, "wchc"));
-            assertEquals("/w\n\t" + session + "\n\n", ask(server, "wchp"));
-            String dump = ask(server, "dump");
+            assertEquals(session + "\n\t/w\n\n", sendCommand(server, "wchc"));
+            assertEquals("/w\n\t" + session + "\n\n", sendCommand(server, "wchp"));
+            String dump = sendCommand(server, "dump");
             assertTrue(dump.contains("\nSession Sets (1)/(1):\n1 expire at "), dump);
             assertTrue(dump.contains("\nSessions with Ephemerals (1):\n" + session + ":\n\t/e\n"), dump);
-            assertTrue(ask(server, "conf")
+            assertTrue(sendCommand(server, "conf")
                     .startsWith("clientPort=" + server.address().getPort() + "\n"));
-            assertTrue(ask(server, "cons").contains(",sid=" + session + ",lop=EXIS,"), ask(server, "cons"));
+            assertTrue(sendCommand(server, "cons").contains(",sid=" + session + ",lop=EXIS,"), sendCommand(server, "cons"));
         }
     }
 
@@ -150,15 +150,15 @@ class WordsTest {
     @Test
     void confReportsDataDirectories() throws IOException {
         try (TestServer server = TestServer.start(directory.resolve("1"))) {
-            String told = ask(server, "conf");
-            Path files = Path.of(told.replaceFirst("(?s).*\ndataDir=(.*?)\n.*", "$1"));
+            String response = sendCommand(server, "conf");
+            Path files = Path.of(response.replaceFirst("(?s).*\ndataDir=(.*?)\n.*", "$1"));
             assertEquals(directory.resolve("1/mapdb-1").toAbsolutePath(), files);
-            assertTrue(told.contains("\ndataLogDir=" + files + "\n"), told);
-            assertTrue(told.contains("\ndataDirSize=" + DirectorySize.of(files) + "\n"), told);
+            assertTrue(response.contains("\ndataLogDir=" + files + "\n"), response);
+            assertTrue(response.contains("\ndataDirSize=" + DirectorySize.of(files) + "\n"), response);
         }
         try (TestServer server = TestServer.start(directory.resolve("2"), "plugin.storage", "memory")) {
-            String told = ask(server, "conf");
-            assertTrue(told.contains("\ndataDir=" + directory.resolve("2").toAbsolutePath() + "\n"), told);
+            String response = sendCommand(server, "conf");
+            assertTrue(response.contains("\ndataDir=" + directory.resolve("2").toAbsolutePath() + "\n"), response);
         }
     }
 
@@ -171,12 +171,12 @@ class WordsTest {
             try (RawClient other = RawClient.open(two.address())) {
                 assertEquals(-101, other.exists("/only-here", false).error());
             }
-            assertTrue(ask(one, "srvr").contains("Zxid: 0x2\n"));
-            assertTrue(ask(two, "srvr").contains("Zxid: 0x1\n"));
+            assertTrue(sendCommand(one, "srvr").contains("Zxid: 0x2\n"));
+            assertTrue(sendCommand(two, "srvr").contains("Zxid: 0x1\n"));
         }
     }
 
-    private static String ask(TestServer server, String word) throws IOException {
-        return FourLetterClient.ask("127.0.0.1", server.address().getPort(), word);
+    private static String sendCommand(TestServer server, String word) throws IOException {
+        return FourLetterClient.send("127.0.0.1", server.address().getPort(), word);
     }
 }

@@ -9,13 +9,13 @@ public final class SessionTimeouts {
     /**
      * Returns the timeout to grant in response to a connect request.
      *
-     * @param askedMillis the requested timeout; any value is allowed, including a negative one
+     * @param requestedMillis the requested timeout; any value is allowed, including a negative one
      * @param minMillis the minimum timeout, greater than 0
      * @param maxMillis the maximum timeout
      * @return the value within the bounds that is closest to the requested one
      */
-    public static int negotiate(int askedMillis, int minMillis, int maxMillis) {
+    public static int negotiate(int requestedMillis, int minMillis, int maxMillis) {
         Check.state(0 < minMillis && minMillis <= maxMillis, "session timeouts need 0 < shortest <= longest");
-        return Math.max(minMillis, Math.min(maxMillis, askedMillis));
+        return Math.max(minMillis, Math.min(maxMillis, requestedMillis));
     }
 }

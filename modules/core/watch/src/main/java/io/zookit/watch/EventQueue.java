@@ -16,7 +16,7 @@ final class EventQueue<W> {
     private List<WatcherEntry<W>> queue = new ArrayList<>();
     /** The number of leading entries that get the event for the znode itself; the rest get the event for its parent. */
     private int nodeEvents;
-    /** The sequence number of the current event, for {@link WatcherEntry#toldOf}. */
+    /** The sequence number of the current event, for {@link WatcherEntry#lastEvent}. */
     private long event;
 
     private boolean busy;
@@ -44,15 +44,15 @@ final class EventQueue<W> {
         }
         for (int slot = 0; slot < watchers.slotCount(); slot++) {
             WatcherEntry<W> known = watchers.at(slot);
-            if (known != null && known.toldOf != event) {
-                known.toldOf = event;
+            if (known != null && known.lastEvent != event) {
+                known.lastEvent = event;
                 queue.add(known);
             }
         }
     }
 
     /** Notifies all queued watchers and ends the change. */
-    void tell(WatchEventType type, String path, String parentPath, WatchConsumer<W> consumer) {
+    void dispatch(WatchEventType type, String path, String parentPath, WatchConsumer<W> consumer) {
         try {
             for (int i = 0; i < queue.size(); i++) {
                 W watcher = queue.get(i).watcher;

@@ -173,7 +173,7 @@ public final class WatchTable<W> {
         collectData(path);
         events.turnToParent();
         collectChild(parentPath);
-        events.tell(WatchEventType.NODE_CREATED, path, parentPath, consumer);
+        events.dispatch(WatchEventType.NODE_CREATED, path, parentPath, consumer);
     }
 
     /**
@@ -188,7 +188,7 @@ public final class WatchTable<W> {
         collectChild(path);
         events.turnToParent();
         collectChild(parentPath);
-        events.tell(WatchEventType.NODE_DELETED, path, parentPath, consumer);
+        events.dispatch(WatchEventType.NODE_DELETED, path, parentPath, consumer);
     }
 
     /** Fires the data watches of a znode whose data was set. */
@@ -196,7 +196,7 @@ public final class WatchTable<W> {
         events.begin();
         collectData(path);
         events.turnToParent();
-        events.tell(WatchEventType.NODE_DATA_CHANGED, path, path, consumer);
+        events.dispatch(WatchEventType.NODE_DATA_CHANGED, path, path, consumer);
     }
 
     private void collectData(String path) {

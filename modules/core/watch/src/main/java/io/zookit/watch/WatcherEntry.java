@@ -11,7 +11,7 @@ final class WatcherEntry<W> extends Hashed implements Watchers<W> {
     /** The memory of its watches, counted as in {@link WatchTable#bytes(Object)}. */
     long bytes;
     /** The last event queued for this watcher, so that it gets an event once even if several of its watches match. */
-    long toldOf;
+    long lastEvent;
 
     /**
      * Creates an entry without watches.

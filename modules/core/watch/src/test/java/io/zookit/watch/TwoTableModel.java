@@ -82,23 +82,23 @@ final class TwoTableModel {
 
     /** Who hears of a data event at a path; one-shot watches are used up. */
     Set<String> triggerData(String path) {
-        Set<String> told = new HashSet<>(data.getOrDefault(path, Map.of()).keySet());
+        Set<String> notified = new HashSet<>(data.getOrDefault(path, Map.of()).keySet());
         useUp(data, path);
         for (String above = parent(path); above != null; above = parent(above)) {
             data.getOrDefault(above, Map.of()).forEach((watcher, modes) -> {
                 if (modes.contains(Mode.RECURSIVE)) {
-                    told.add(watcher);
+                    notified.add(watcher);
                 }
             });
         }
-        return told;
+        return notified;
     }
 
     /** Who hears of a child event at a path; one-shot watches are used up. */
     Set<String> triggerChild(String path) {
-        Set<String> told = new HashSet<>(child.getOrDefault(path, Map.of()).keySet());
+        Set<String> notified = new HashSet<>(child.getOrDefault(path, Map.of()).keySet());
         useUp(child, path);
-        return told;
+        return notified;
     }
 
     private void useUp(Map<String, Map<String, EnumSet<Mode>>> table, String path) {

@@ -78,9 +78,9 @@ class WatchTableModelTest {
         if (parent != null) {
             Fired fired = new Fired();
             table.fireDeleted(path, parent, fired);
-            Set<String> told = model.triggerData(path);
-            told.addAll(model.triggerChild(path));
-            fired.assertNode(WatchEventType.NODE_DELETED, path, told, at);
+            Set<String> notified = model.triggerData(path);
+            notified.addAll(model.triggerChild(path));
+            fired.assertNode(WatchEventType.NODE_DELETED, path, notified, at);
             fired.assertParent(parent, model.triggerChild(parent), at);
         }
     }
@@ -124,7 +124,7 @@ class WatchTableModelTest {
         }
 
         void assertNode(WatchEventType type, String path, Set<String> watchers, String at) {
-            assertTold(watchers, node, at);
+            assertNotified(watchers, node, at);
             if (!node.isEmpty()) {
                 assertEquals(type, nodeType, at);
                 assertEquals(path, nodePath, at);
@@ -132,15 +132,15 @@ class WatchTableModelTest {
         }
 
         void assertParent(String path, Set<String> watchers, String at) {
-            assertTold(watchers, parent, at);
+            assertNotified(watchers, parent, at);
             if (!parent.isEmpty()) {
                 assertEquals(path, parentPath, at);
             }
         }
 
-        private static void assertTold(Set<String> expected, List<String> told, String at) {
-            assertEquals(expected, new HashSet<>(told), at);
-            assertEquals(expected.size(), told.size(), at + ": somebody was told twice");
+        private static void assertNotified(Set<String> expected, List<String> notified, String at) {
+            assertEquals(expected, new HashSet<>(notified), at);
+            assertEquals(expected.size(), notified.size(), at + ": somebody was told twice");
         }
     }
 }

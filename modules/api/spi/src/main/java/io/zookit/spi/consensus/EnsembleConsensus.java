@@ -120,9 +120,9 @@ public interface EnsembleConsensus extends Consensus {
     /**
      * Reports the status of the ensemble for monitoring. Nothing is reported after the consensus has stopped.
      *
-     * @param taker called once, promptly, on a thread of the consensus; must not block
+     * @param consumer called once, promptly, on a thread of the consensus; must not block
      */
-    void facts(Consumer<EnsembleFacts> taker);
+    void facts(Consumer<EnsembleFacts> consumer);
 
     /**
      * Reports the observers connected to this server, in the same way as {@link #facts}. The default implementation
@@ -130,8 +130,8 @@ public interface EnsembleConsensus extends Consensus {
      *
      * @param reset whether to reset each observer's counters after reporting them
      */
-    default void observers(boolean reset, Consumer<List<ObserverFacts>> taker) {
-        taker.accept(List.of());
+    default void observers(boolean reset, Consumer<List<ObserverFacts>> consumer) {
+        consumer.accept(List.of());
     }
 
     /**

@@ -96,12 +96,12 @@ public final class ProviderLoader {
                 return;
             } catch (ServiceConfigurationError | LinkageError broken) {
                 Throwable root = rootOf(broken);
-                String said = String.valueOf(root.getMessage());
+                String message = String.valueOf(root.getMessage());
                 // The JVM's message starts with the offending class, which may not be the provider.
                 String type = root instanceof UnsupportedClassVersionError
-                        ? said.substring(0, Math.max(0, said.indexOf(' '))).replace('/', '.')
+                        ? message.substring(0, Math.max(0, message.indexOf(' '))).replace('/', '.')
                         : current;
-                String reason = ClassVersionErrors.newerJava(said)
+                String reason = ClassVersionErrors.newerJava(message)
                         .orElse("cannot be created: " + root
                                 + ". A jar is missing or is incompatible with the others.");
                 problems.add(Problem.error(where + type + " " + reason));

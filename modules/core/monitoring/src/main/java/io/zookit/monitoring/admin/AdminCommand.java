@@ -35,17 +35,17 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
     }
 
     /** Returns whether the command needs process and host information. */
-    public boolean asksMachine() {
+    public boolean needsMachineFacts() {
         return needs.contains(Need.MACHINE);
     }
 
     /** Returns whether the command needs the configuration or the system properties. */
-    public boolean asksSettings() {
+    public boolean needsSettings() {
         return needs.contains(Need.SETTINGS);
     }
 
     /** Returns whether the command needs the observer statistics. */
-    public boolean asksObservers() {
+    public boolean needsObservers() {
         return needs.contains(Need.OBSERVERS) || resetsObservers();
     }
 

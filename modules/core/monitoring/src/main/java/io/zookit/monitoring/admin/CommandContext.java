@@ -10,7 +10,7 @@ import java.util.Map;
  * The context of an admin command: the inputs from which its response is computed.
  *
  * @param facts a snapshot of the server's state, taken on the state thread
- * @param machine process and host information; {@link MachineFacts#NOT_ASKED} unless the command needs it
+ * @param machine process and host information; {@link MachineFacts#NOT_COLLECTED} unless the command needs it
  * @param process process information that requires no file access
  * @param observers the observer statistics; empty unless the command needs them
  * @param parameters the request parameters by name

@@ -104,12 +104,12 @@ public final class AuditedWrites {
             write(client, "multiOperation", request == null ? null : request.path(), null, null, false);
             return;
         }
-        List<RequestBody> asked = request.origins(outcome);
+        List<RequestBody> origins = request.origins(outcome);
         for (int i = 0; i < outcome.parts().size(); i++) {
             Outcome part = outcome.parts().get(i);
             String name = name(part.type());
             if (name != null) {
-                write(client, name, part.path(), type(asked.get(i), part), null, true);
+                write(client, name, part.path(), type(origins.get(i), part), null, true);
             }
         }
     }

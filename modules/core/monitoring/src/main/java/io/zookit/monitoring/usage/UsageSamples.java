@@ -73,7 +73,7 @@ public final class UsageSamples {
         String path = request == null ? null : path(request);
         if (path != null) {
             usage.add(By.PATH, withoutSequence(path), weight, allBytes);
-            look(path);
+            sampleZnode(path);
         }
     }
 
@@ -101,7 +101,7 @@ public final class UsageSamples {
         return path.substring(0, begin);
     }
 
-    private void look(String path) {
+    private void sampleZnode(String path) {
         Znode node = tree.get().find(path);
         if (node != null && path.equals(ShortKey.of(path))) {
             byChildren.offer(path, node.childCount());

@@ -10,7 +10,7 @@ final class ConfCommand implements FourLetterCommand {
     }
 
     @Override
-    public boolean asksMachine() {
+    public boolean needsMachineFacts() {
         return true;
     }
 

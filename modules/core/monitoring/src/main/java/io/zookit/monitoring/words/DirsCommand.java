@@ -10,7 +10,7 @@ final class DirsCommand implements FourLetterCommand {
     }
 
     @Override
-    public boolean asksMachine() {
+    public boolean needsMachineFacts() {
         return true;
     }
 

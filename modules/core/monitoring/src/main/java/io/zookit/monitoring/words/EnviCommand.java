@@ -10,7 +10,7 @@ final class EnviCommand implements FourLetterCommand {
     }
 
     @Override
-    public boolean asksMachine() {
+    public boolean needsMachineFacts() {
         return true;
     }
 

@@ -12,7 +12,7 @@ public interface FourLetterCommand {
      * Returns whether the command needs {@link MachineFacts}. They are slow to collect, so another thread collects them
      * before the command runs.
      */
-    default boolean asksMachine() {
+    default boolean needsMachineFacts() {
         return false;
     }
 
@@ -41,7 +41,7 @@ public interface FourLetterCommand {
      * so a long response is sent in chunks between other clients' requests, and later chunks reflect changes made in
      * the meantime. The state thread calls this method and consumes the stream.
      *
-     * @param machine {@link MachineFacts#NOT_ASKED} unless {@link #asksMachine} returns true
+     * @param machine {@link MachineFacts#NOT_COLLECTED} unless {@link #needsMachineFacts} returns true
      */
     Stream<String> answer(ServerFacts facts, MachineFacts machine);
 }

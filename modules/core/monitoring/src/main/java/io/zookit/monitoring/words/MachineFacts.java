@@ -27,7 +27,7 @@ public record MachineFacts(
         @Nullable EnsembleFacts ensemble,
         Map<String, List<Double>> plugins) {
     /** The placeholder for commands that need no process or host information. */
-    public static final MachineFacts NOT_ASKED = new MachineFacts(Map.of(), Map.of(), 0, 0, -1, -1, null, Map.of());
+    public static final MachineFacts NOT_COLLECTED = new MachineFacts(Map.of(), Map.of(), 0, 0, -1, -1, null, Map.of());
 
     /** Returns an instance with only the values that metrics need. */
     public static MachineFacts of(long openFiles, long openFilesMax, Map<String, List<Double>> plugins) {
@@ -35,8 +35,8 @@ public record MachineFacts(
     }
 
     /** Returns a copy with the given ensemble status. */
-    public MachineFacts with(@Nullable EnsembleFacts stands) {
+    public MachineFacts with(@Nullable EnsembleFacts ensembleFacts) {
         return new MachineFacts(
-                environment, configuration, snapshotBytes, logBytes, openFiles, openFilesMax, stands, plugins);
+                environment, configuration, snapshotBytes, logBytes, openFiles, openFilesMax, ensembleFacts, plugins);
     }
 }

@@ -12,7 +12,7 @@ final class MntrCommand implements FourLetterCommand {
     }
 
     @Override
-    public boolean asksMachine() {
+    public boolean needsMachineFacts() {
         return true;
     }
 

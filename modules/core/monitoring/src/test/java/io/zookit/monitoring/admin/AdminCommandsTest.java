@@ -224,11 +224,11 @@ class AdminCommandsTest {
     void onlyCommandsThatShowSettingsReadThem() {
         AdminCommands all = new AdminCommands(new TraceMask());
 
-        List<String> asking = all.names().stream()
+        List<String> needingSettings = all.names().stream()
                 .map(Command::name)
-                .filter(name -> all.find(name).asksSettings())
+                .filter(name -> all.find(name).needsSettings())
                 .toList();
 
-        assertEquals(List.of("initial_configuration", "system_properties"), asking);
+        assertEquals(List.of("initial_configuration", "system_properties"), needingSettings);
     }
 }

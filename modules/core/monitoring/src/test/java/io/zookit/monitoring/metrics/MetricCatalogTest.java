@@ -186,15 +186,15 @@ class MetricCatalogTest {
     @Test
     void quantilesOfAKeyBeginAnewWithAReset() {
         NamespaceCounters reads = new NamespaceCounters();
-        Function<Long, List<String>> told = now -> {
+        Function<Long, List<String>> reportedAt = now -> {
             measurements.put("read_per_namespace", reads.values());
             return texts(metrics(now).get("read_per_namespace"));
         };
         for (int i = 0; i < 3; i++) {
             reads.add("/app", 10);
         }
-        told.apply(0L);
-        told.apply(Samples.SPAN_MILLIS);
+        reportedAt.apply(0L);
+        reportedAt.apply(Samples.SPAN_MILLIS);
         reads.reset();
         reads.add("/app", 10);
         reads.add("/app", 12);
@@ -204,6 +204,6 @@ class MetricCatalogTest {
                         "read_per_namespace{key=app, quantile=0.5} 12.0",
                         "read_per_namespace_count{key=app} 3.0",
                         "read_per_namespace_sum{key=app} 34.0"),
-                told.apply(Samples.SPAN_MILLIS + 1));
+                reportedAt.apply(Samples.SPAN_MILLIS + 1));
     }
 }

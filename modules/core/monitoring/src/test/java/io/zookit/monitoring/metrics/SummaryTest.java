@@ -61,16 +61,16 @@ class SummaryTest {
         assertEquals(10, values.wholeQuantile(0.01));
         for (double part : new double[] {0.5, 0.95, 0.99, 0.999}) {
             long exact = Math.round(part * 1000);
-            long told = values.wholeQuantile(part);
-            assertTrue(told <= exact && told >= exact * 15 / 16, part + " gives " + told);
+            long reported = values.wholeQuantile(part);
+            assertTrue(reported <= exact && reported >= exact * 15 / 16, part + " gives " + reported);
         }
     }
 
     @Test
     void maximumLatencyHasABucket() {
         latencies.add(Long.MAX_VALUE);
-        double told = latencies.values().quantile(1);
-        assertTrue(told > (double) Long.MAX_VALUE / NANOS_PER_MILLI / 16 * 15, () -> "got " + told);
+        double reported = latencies.values().quantile(1);
+        assertTrue(reported > (double) Long.MAX_VALUE / NANOS_PER_MILLI / 16 * 15, () -> "got " + reported);
     }
 
     @Test

@@ -50,13 +50,13 @@ class HeavyHittersTest {
             truth.merge(key, weight, Long::sum);
             total += weight;
         }
-        Map<Integer, Long> told = hitters.hits().stream().collect(Collectors.toMap(Hit::key, Hit::sum));
-        assertTrue(told.size() <= COUNTERS);
-        told.forEach((key, sum) ->
+        Map<Integer, Long> reported = hitters.hits().stream().collect(Collectors.toMap(Hit::key, Hit::sum));
+        assertTrue(reported.size() <= COUNTERS);
+        reported.forEach((key, sum) ->
                 assertTrue(sum <= truth.get(key), () -> "key " + key + ": " + sum + " of " + truth.get(key)));
         long sure = 2 * total / COUNTERS;
         truth.forEach((key, sum) -> assertTrue(
-                sum <= sure || told.getOrDefault(key, 0L) >= sum - sure / 2, () -> "key " + key + ": " + told));
+                sum <= sure || reported.getOrDefault(key, 0L) >= sum - sure / 2, () -> "key " + key + ": " + reported));
         assertEquals(1, hitters.hits().get(0).key());
     }
 }

@@ -61,7 +61,7 @@ class UsageTest {
     }
 
     @Test
-    void theGreatestValuesStayAndAreLookedAtAgain() {
+    void topKKeepsTheLargestValuesAndRenewsThem() {
         TopK<String> greatest = new TopK<>(2);
         greatest.offer("a", 5);
         greatest.offer("b", 1);

@@ -32,7 +32,7 @@ class FourLetterCommandsTest {
         FourLetterCommand command = new FourLetterCommands(Set.of("*")).word(code(name));
         MachineFacts machine = new MachineFacts(
                 Map.of("os.name", "Linux"), Map.of("clientPort", "2181"), 100, 200, 17, 1024, ensemble, Map.of());
-        return command.answer(facts, command.asksMachine() ? machine : MachineFacts.NOT_ASKED)
+        return command.answer(facts, command.needsMachineFacts() ? machine : MachineFacts.NOT_COLLECTED)
                 .collect(Collectors.joining());
     }
 
@@ -56,12 +56,12 @@ class FourLetterCommandsTest {
         assertEquals(
                 "ruok is not executed because it is not in the whitelist.\n",
                 commands.word(code("ruok"))
-                        .answer(facts, MachineFacts.NOT_ASKED)
+                        .answer(facts, MachineFacts.NOT_COLLECTED)
                         .collect(Collectors.joining()));
         assertEquals(
                 List.of("rw"),
                 commands.word(code("isro"))
-                        .answer(facts, MachineFacts.NOT_ASKED)
+                        .answer(facts, MachineFacts.NOT_COLLECTED)
                         .toList());
     }
 
@@ -77,7 +77,7 @@ class FourLetterCommandsTest {
         for (Set<String> allowed : List.of(Set.<String>of(), Set.of("ruok", "mntr"))) {
             String answer = new FourLetterCommands(allowed)
                     .word(code("srvr"))
-                    .answer(facts, MachineFacts.NOT_ASKED)
+                    .answer(facts, MachineFacts.NOT_COLLECTED)
                     .collect(Collectors.joining());
             assertTrue(answer.contains("\nMode: "), answer);
         }
@@ -88,13 +88,13 @@ class FourLetterCommandsTest {
         FourLetterCommands commands = new FourLetterCommands(Set.of("*"));
         FourLetterCommand get = commands.word(code("gtmk"));
         FourLetterCommand set = commands.word(code("stmk"));
-        assertEquals(List.of("306"), get.answer(facts, MachineFacts.NOT_ASKED).toList());
+        assertEquals(List.of("306"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(8, set.parameterBytes());
         ByteBuffer wanted = ByteBuffer.allocate(8).putLong(0, 4242);
         assertEquals(
                 List.of("4242"),
-                set.with(wanted).answer(facts, MachineFacts.NOT_ASKED).toList());
-        assertEquals(List.of("4242"), get.answer(facts, MachineFacts.NOT_ASKED).toList());
+                set.with(wanted).answer(facts, MachineFacts.NOT_COLLECTED).toList());
+        assertEquals(List.of("4242"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(
                 0, new FourLetterCommands(Set.of()).word(code("stmk")).parameterBytes(), "a refusal waits for nothing");
     }

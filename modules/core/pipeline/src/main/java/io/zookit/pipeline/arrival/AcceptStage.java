@@ -175,7 +175,7 @@ public final class AcceptStage implements ConnectionHandler {
         private final ClientConnection client;
         private final CountedConnection placed;
         private final InetAddress address;
-        private boolean heard;
+        private boolean hasReceived;
 
         Receiver(ClientConnection client, CountedConnection placed, InetAddress address) {
             this.client = client;
@@ -185,8 +185,8 @@ public final class AcceptStage implements ConnectionHandler {
 
         @Override
         public boolean received(ByteBuffer bytes) {
-            if (!heard) {
-                heard = true;
+            if (!hasReceived) {
+                hasReceived = true;
                 PeerFacts peer = placed.peer();
                 if (!peer.certificates().isEmpty()) {
                     client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));

@@ -101,9 +101,9 @@ public final class AuthenticateStage implements AutoCloseable {
      *
      * @param scheme the name of the scheme
      * @param credentials the credentials in the scheme's format; empty if there were none
-     * @param asked true if they came in a SASL request, false if in an auth packet
+     * @param saslRequest true if they came in a SASL request, false if in an auth packet
      */
-    record Packet(int xid, String scheme, byte[] credentials, boolean asked) {
+    record Packet(int xid, String scheme, byte[] credentials, boolean saslRequest) {
         /** Decodes an auth packet. */
         static Packet read(int xid, JuteReader body) {
             body.readInt();
@@ -116,9 +116,9 @@ public final class AuthenticateStage implements AutoCloseable {
             return of(xid, SASL, body, true);
         }
 
-        private static Packet of(int xid, String scheme, JuteReader body, boolean asked) {
+        private static Packet of(int xid, String scheme, JuteReader body, boolean saslRequest) {
             byte[] credentials = body.readBuffer();
-            return new Packet(xid, scheme, credentials == null ? new byte[0] : credentials, asked);
+            return new Packet(xid, scheme, credentials == null ? new byte[0] : credentials, saslRequest);
         }
 
         @Override
@@ -138,7 +138,7 @@ public final class AuthenticateStage implements AutoCloseable {
         private final FutureTask<Void> work = new FutureTask<>(this::work, null);
         private boolean elsewhere;
         /** Whether a thread of the scheme has started this attempt. */
-        private volatile boolean looked;
+        private volatile boolean started;
 
         Attempt(ClientConnection connection, Packet packet) {
             this.connection = connection;
@@ -161,10 +161,10 @@ public final class AuthenticateStage implements AutoCloseable {
         }
 
         private void work() {
-            looked = true;
+            started = true;
             AuthVerdict verdict;
             try {
-                verdict = ask();
+                verdict = callScheme();
             } catch (Throwable failure) {
                 // Also catch Error. Otherwise the client would get no result and the thread would be lost.
                 verdict = AuthVerdict.denied("the scheme failed: " + AuthLog.text(failure));
@@ -182,7 +182,7 @@ public final class AuthenticateStage implements AutoCloseable {
             }
         }
 
-        private AuthVerdict ask() {
+        private AuthVerdict callScheme() {
             AuthScheme scheme = schemes.get(packet.scheme());
             if (scheme == null) {
                 return AuthVerdict.denied("there is no such scheme");
@@ -261,7 +261,7 @@ public final class AuthenticateStage implements AutoCloseable {
         while (!closed) {
             try {
                 long sequence = ring.tryNext();
-                ring.get(sequence).authenticated(connection, packet.xid(), packet.asked(), verdict);
+                ring.get(sequence).authenticated(connection, packet.xid(), packet.saslRequest(), verdict);
                 ring.publish(sequence);
                 executor.schedule();
                 return;
@@ -281,14 +281,14 @@ public final class AuthenticateStage implements AutoCloseable {
         while ((oldest = attempts.firstEntry()) != null && nowMillis >= oldest.getValue().deadlineMillis) {
             Attempt attempt = oldest.getValue();
             if (attempt.decide()) {
-                boolean looked = attempt.looked;
-                attempt.denied((looked ? "timed out after " : "no thread was free for ") + timeoutMillis
+                boolean started = attempt.started;
+                attempt.denied((started ? "timed out after " : "no thread was free for ") + timeoutMillis
                         + " ms; busy threads of the scheme: " + attempt.authExecutor.busy() + " of "
                         + AuthExecutor.THREADS_MAX);
                 attempt.authExecutor.release(attempt.packet.credentials().length);
                 attempt.authExecutor.cancel(attempt.work);
-                if (looked) {
-                    replies.deny(attempt.connection, attempt.packet.xid(), attempt.packet.asked());
+                if (started) {
+                    replies.deny(attempt.connection, attempt.packet.xid(), attempt.packet.saslRequest());
                 } else {
                     attempt.connection.transport().close();
                 }

@@ -180,7 +180,7 @@ public final class ClientPort implements AutoCloseable {
             boolean settled = failure.getCause() instanceof UnsupportedOperationException;
             boolean again = text.equals(refused) && address.getPort() == bound.getPort();
             retryMillis = again ? Math.min(2 * retryMillis, SAME_PORT_RETRY_MILLIS_MAX) : RETRY_MILLIS;
-            tell(text, settled ? "" : " until a retry succeeds", failure);
+            logMoveFailure(text, settled ? "" : " until a retry succeeds", failure);
             return settled;
         } catch (IllegalStateException ended) {
             LOG.debug("The server stopped before it could listen on {}", text);
@@ -197,7 +197,7 @@ public final class ClientPort implements AutoCloseable {
                 .isPresent();
     }
 
-    private void tell(String text, String howLong, TransportException failure) {
+    private void logMoveFailure(String text, String howLong, TransportException failure) {
         if (!text.equals(refused)) {
             refused = text;
             LOG.error(

@@ -21,21 +21,21 @@ public final class RequestEvent {
     private @Nullable ClientConnection connection;
     private Kind kind = Kind.REQUEST;
     private int xid;
-    private boolean asked;
+    private boolean saslRequest;
     private @Nullable Request request;
     private @Nullable ConnectRequest connectRequest;
     private @Nullable AuthVerdict verdict;
 
-    void connect(ClientConnection from, ConnectRequest asked) {
+    void connect(ClientConnection from, ConnectRequest decoded) {
         connection = from;
         kind = Kind.CONNECT;
-        connectRequest = asked;
+        connectRequest = decoded;
     }
 
-    public void request(ClientConnection from, Request asked) {
+    public void request(ClientConnection from, Request decoded) {
         connection = from;
         kind = Kind.REQUEST;
-        request = asked;
+        request = decoded;
     }
 
     /**
@@ -48,7 +48,7 @@ public final class RequestEvent {
         connection = from;
         kind = Kind.AUTHENTICATED;
         xid = number;
-        asked = byRequest;
+        saslRequest = byRequest;
         verdict = outcome;
     }
 
@@ -85,8 +85,8 @@ public final class RequestEvent {
      * Returns whether the credentials came in a SASL request. Its response is ordered with the other responses and
      * always contains a token.
      */
-    public boolean asked() {
-        return asked;
+    public boolean saslRequest() {
+        return saslRequest;
     }
 
     public AuthVerdict verdict() {

@@ -45,12 +45,12 @@ public final class RequestRing {
     /**
      * Passes events to a consumer in order, until none is left or the consumer returns false.
      *
-     * @param taker handles an event and returns whether to continue; it must not retain the event
+     * @param handler handles an event and returns whether to continue; it must not retain the event
      */
-    public void poll(Predicate<RequestEvent> taker) {
+    public void poll(Predicate<RequestEvent> handler) {
         try {
             poller.poll((event, sequence, endOfBatch) -> {
-                boolean more = taker.test(event);
+                boolean more = handler.test(event);
                 event.clear();
                 return more;
             });

@@ -37,7 +37,7 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public List<String> initialIdentities(PeerFacts peer) {
-        return ask("initialIdentities", () -> List.copyOf(scheme.initialIdentities(peer)), List.of(), "no identity");
+        return callGuarded("initialIdentities", () -> List.copyOf(scheme.initialIdentities(peer)), List.of(), "no identity");
     }
 
     /** Delegates without a guard. The exchange runs in the AUTHENTICATE stage, which denies the client on failure. */
@@ -48,7 +48,7 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public boolean valid(String id) {
-        return ask("valid", () -> scheme.valid(id), false, "the ACL is refused");
+        return callGuarded("valid", () -> scheme.valid(id), false, "the ACL is refused");
     }
 
     @Override
@@ -64,17 +64,17 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public boolean expandsAuth() {
-        return ask("expandsAuth", scheme::expandsAuth, false, "the auth ACL scheme does not expand to its identities");
+        return callGuarded("expandsAuth", scheme::expandsAuth, false, "the auth ACL scheme does not expand to its identities");
     }
 
     @Override
     public String userName(String identity) {
-        return ask("userName", () -> Objects.requireNonNull(scheme.userName(identity), "name"), "", "no name is shown");
+        return callGuarded("userName", () -> Objects.requireNonNull(scheme.userName(identity), "name"), "", "no name is shown");
     }
 
-    private <T> T ask(String method, Supplier<T> question, T none, String consequence) {
+    private <T> T callGuarded(String method, Supplier<T> call, T none, String consequence) {
         try {
-            return question.get();
+            return call.get();
         } catch (Throwable failure) {
             log.failed(subject(name), method, failure, consequence);
             return none;

@@ -59,13 +59,13 @@ public final class SessionlessAuthenticator implements AutoCloseable {
      * @return the identities; empty if authentication failed
      */
     public List<Id> authenticate(PeerFacts client, String scheme, byte[] given) {
-        AuthScheme asked = schemes.get(scheme);
-        if (asked == null) {
+        AuthScheme authScheme = schemes.get(scheme);
+        if (authScheme == null) {
             return List.of();
         }
-        List<String> ids = new ArrayList<>(asked.initialIdentities(client));
+        List<String> ids = new ArrayList<>(authScheme.initialIdentities(client));
         if (ids.isEmpty() || given.length > 0) {
-            ids.addAll(verify(asked, client, given));
+            ids.addAll(verify(authScheme, client, given));
         }
         Set<Id> identities = new LinkedHashSet<>();
         ids.forEach(id -> identities.add(new Id(scheme, id)));

@@ -43,7 +43,7 @@ public final class OutboundBufferTracker {
      * The number of checks without progress that must pass, in addition to the timeout, before a client counts as
      * stuck. This keeps a pause of the server from being mistaken for a client that has stopped reading.
      */
-    private static final int PATIENCE_LOOKS = 10;
+    private static final int STALL_CHECKS = 10;
 
     /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
     private static final long ANSWER_BYTES_MAX = 1L << 30;
@@ -77,21 +77,21 @@ public final class OutboundBufferTracker {
         private long eventBytes;
         private long takenBytes;
         private long progressMillis = Long.MIN_VALUE;
-        private int looks;
+        private int checks;
         private boolean givenUp;
 
         /**
          * Returns whether the client has stopped reading. Must be called at every check, because it tracks progress.
          */
-        private boolean isStuck(long pendingBytes, long nowMillis, long patienceMillis) {
+        private boolean isStuck(long pendingBytes, long nowMillis, long stallTimeoutMillis) {
             long takenNow = sentBytes - pendingBytes;
             if (progressMillis == Long.MIN_VALUE || takenNow > takenBytes || pendingBytes == 0) {
                 takenBytes = takenNow;
                 progressMillis = nowMillis;
-                looks = 0;
+                checks = 0;
             }
-            looks++;
-            return nowMillis - progressMillis >= patienceMillis && looks > PATIENCE_LOOKS;
+            checks++;
+            return nowMillis - progressMillis >= stallTimeoutMillis && checks > STALL_CHECKS;
         }
     }
 
@@ -140,8 +140,8 @@ public final class OutboundBufferTracker {
     }
 
     /** Calls a consumer for each tracked client. */
-    public void forEachTracked(Consumer<ClientConnection> taker) {
-        tracked.forEach(taker);
+    public void forEachTracked(Consumer<ClientConnection> consumer) {
+        tracked.forEach(consumer);
     }
 
     /** Returns whether a client must read some of its output before it gets more responses. */

@@ -120,14 +120,14 @@ public final class ReplyStage {
      * token field, because client libraries expect one even on failure and would otherwise treat the connection as
      * broken.
      *
-     * @param asked true if the credentials came in a SASL request, false if in an auth packet
+     * @param saslRequest true if the credentials came in a SASL request, false if in an auth packet
      */
-    public void deny(ClientConnection connection, int xid, boolean asked) {
+    public void deny(ClientConnection connection, int xid, boolean saslRequest) {
         if (!connection.isClosed()) {
             JuteWriter writer = output(connection);
             int frame = writer.beginFrame();
-            ReplyHeader.write(writer, xid, 0, asked ? failedLogin : ErrorCode.AUTH_FAILED);
-            if (asked) {
+            ReplyHeader.write(writer, xid, 0, saslRequest ? failedLogin : ErrorCode.AUTH_FAILED);
+            if (saslRequest) {
                 writer.writeBuffer(null);
             }
             statistics.countReply(writer.endFrame(frame));

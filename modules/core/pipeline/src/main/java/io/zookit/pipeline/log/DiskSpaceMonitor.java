@@ -22,7 +22,7 @@ public final class DiskSpaceMonitor {
      * The free space is measured again ahead of schedule once the log has grown by a fraction of the floor: the floor
      * divided by this number.
      */
-    private static final int LOOKS_PER_FLOOR = 8;
+    private static final int CHECKS_PER_FLOOR = 8;
 
     private final Storage storage;
     private final LogGrowthCounter logGrowth;
@@ -61,7 +61,7 @@ public final class DiskSpaceMonitor {
         floorBytes = floor.bytes(snapshotBytes.getAsLong());
         nextCheckMillis = nowMillis + INTERVAL_MILLIS;
         loggedBytes = logGrowth.bytes();
-        loggedBytesNextCheck = loggedBytes + floorBytes / LOOKS_PER_FLOOR;
+        loggedBytesNextCheck = loggedBytes + floorBytes / CHECKS_PER_FLOOR;
         usableBytes = storage.usableBytes();
         boolean before = low;
         low = usableBytes - reservedBytes < floorBytes;

@@ -38,7 +38,7 @@ public final class PrepareStage {
     private final ArrayDeque<Authentication> deferred = new ArrayDeque<>();
 
     private record Authentication(
-            ClientConnection connection, int xid, boolean asked, AuthVerdict verdict, long receivedNanos) {}
+            ClientConnection connection, int xid, boolean saslRequest, AuthVerdict verdict, long receivedNanos) {}
 
     public PrepareStage(
             Statistics statistics,
@@ -70,7 +70,7 @@ public final class PrepareStage {
             case CONNECT -> connects.connect(connection, event.connectRequest());
             case AUTHENTICATED ->
                 authenticateInOrder(new Authentication(
-                        connection, event.xid(), event.asked(), event.verdict(), connection.readNanos()));
+                        connection, event.xid(), event.saslRequest(), event.verdict(), connection.readNanos()));
         }
     }
 
@@ -98,7 +98,7 @@ public final class PrepareStage {
                 && connection.deferred() == null
                 && connection.hasLeaseAt(result.receivedNanos());
         if (isNext) {
-            authenticated(connection, result.xid(), result.asked(), result.verdict());
+            authenticated(connection, result.xid(), result.saslRequest(), result.verdict());
         } else if (!connection.isClosed() && !connection.isAbandoned()) {
             deferred.add(result);
         }
@@ -115,12 +115,12 @@ public final class PrepareStage {
      * Applies an authentication result, sends the response, and resumes reading unless the client is denied. The
      * response to an auth packet carries no zxid; the response to a SASL request does.
      */
-    private void authenticated(ClientConnection connection, int xid, boolean asked, AuthVerdict verdict) {
+    private void authenticated(ClientConnection connection, int xid, boolean saslRequest, AuthVerdict verdict) {
         if (!connection.authenticate(verdict)) {
-            replies.deny(connection, xid, asked);
+            replies.deny(connection, xid, saslRequest);
             return;
         }
-        if (asked) {
+        if (saslRequest) {
             Request request = Request.sasl(xid, verdict.token(), connection.readNanos());
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
         } else {

@@ -109,7 +109,7 @@ public final class ContainerReaper implements TimedTask {
      */
     private void scan() {
         long wallMillis = clock.wallMillis();
-        for (int looks = 0; looks < SCANNED_PER_CYCLE && isScanning() && candidates.size() < CANDIDATES_MAX; looks++) {
+        for (int scanned = 0; scanned < SCANNED_PER_CYCLE && isScanning() && candidates.size() < CANDIDATES_MAX; scanned++) {
             if (containersLeft > 0) {
                 containersLeft--;
                 consider(state.tree().containers(), containersLeft, wallMillis);

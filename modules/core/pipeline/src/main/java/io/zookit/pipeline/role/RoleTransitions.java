@@ -103,10 +103,10 @@ public final class RoleTransitions implements TimedTask {
         this.wait = new LeaderWait(options.leaderWaitMillis());
         this.leaderServes = options.leaderServes();
         this.sinceMillis = clock.monotonicMillis();
-        lookForLeader(sinceMillis);
+        startLeaderWait(sinceMillis);
     }
 
-    private void lookForLeader(long nowMillis) {
+    private void startLeaderWait(long nowMillis) {
         wait.begin(nowMillis);
         readOnly.startTimer(nowMillis);
     }
@@ -227,7 +227,7 @@ public final class RoleTransitions implements TimedTask {
         disconnectClients(
                 "their connections cannot be kept across the election",
                 connection -> !lastRoleFenced || !sessions.canRetain(connection));
-        lookForLeader(sinceMillis);
+        startLeaderWait(sinceMillis);
     }
 
     /** Returns whether clients are waiting for a leader, in which case their requests stay queued. */
@@ -295,6 +295,6 @@ public final class RoleTransitions implements TimedTask {
     void prepareForReload() {
         endReadOnly();
         endWait("the server state is being reloaded");
-        lookForLeader(clock.monotonicMillis());
+        startLeaderWait(clock.monotonicMillis());
     }
 }

@@ -61,8 +61,8 @@ public final class ThreadWorkers implements Workers {
 
     private void run(String role, Job job) {
         TaskTracker at = new TaskTracker(role);
-        Supplier<Optional<RunningTask>> told = at::runningTask;
-        busy.add(told);
+        Supplier<Optional<RunningTask>> taskSupplier = at::runningTask;
+        busy.add(taskSupplier);
         try {
             for (long rest = work(job, at); rest != OVER; rest = work(job, at)) {
                 if (rest == UNTIL_WOKEN) {
@@ -74,7 +74,7 @@ public final class ThreadWorkers implements Workers {
         } catch (RuntimeException | Error bug) {
             LOG.error("Thread {} terminated unexpectedly", role, bug);
         } finally {
-            busy.remove(told);
+            busy.remove(taskSupplier);
         }
     }
 
@@ -93,8 +93,8 @@ public final class ThreadWorkers implements Workers {
         processor.setExceptionHandler(failed);
         ring.addGatingSequences(processor.getSequence());
         Thread thread = threads.apply(role).newThread(processor);
-        Supplier<Optional<RunningTask>> told = () -> batch(role, ring, processor, thread);
-        busy.add(told);
+        Supplier<Optional<RunningTask>> taskSupplier = () -> batch(role, ring, processor, thread);
+        busy.add(taskSupplier);
         return new RingReader() {
             @Override
             public void start() {
@@ -110,7 +110,7 @@ public final class ThreadWorkers implements Workers {
             public void close() {
                 processor.halt();
                 Threads.join(thread);
-                busy.remove(told);
+                busy.remove(taskSupplier);
             }
         };
     }

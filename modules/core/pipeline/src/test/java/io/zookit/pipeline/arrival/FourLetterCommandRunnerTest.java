@@ -28,7 +28,7 @@ class FourLetterCommandRunnerTest {
 
     private final ManualClock clock = new ManualClock(0);
     private final FourLetterCommandRunner commandRunner =
-            new FourLetterCommandRunner(Machine.UNKNOWN, taker -> taker.accept(null), () -> {}, clock, Thread::new);
+            new FourLetterCommandRunner(Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, Thread::new);
     private final SilentConnection reader = new SilentConnection();
     private final ClientConnection connection =
             new ClientConnection(1, reader, new ReplyStage(new Statistics(), Long.MAX_VALUE), List.of(), 0);
@@ -39,7 +39,7 @@ class FourLetterCommandRunnerTest {
     }
 
     /** Every piece is longer than what a reader may leave unread. */
-    private void ask() {
+    private void sendCommand() {
         ServerFacts none = (ServerFacts) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ServerFacts.class}, (proxy, method, arguments) -> false);
         commandRunner.setFacts(none);
@@ -63,7 +63,7 @@ class FourLetterCommandRunnerTest {
 
     @Test
     void responseContinuesWhileTheReaderMakesProgress() {
-        ask();
+        sendCommand();
         while (!reader.isClosed()) {
             assertTrue(commandRunner.isResponding(connection));
             clock.forward(MINUTE_MILLIS - 1);
@@ -79,7 +79,7 @@ class FourLetterCommandRunnerTest {
     @Test
     void withoutAThreadTheConnectionIsClosed() {
         FourLetterCommandRunner limited = new FourLetterCommandRunner(
-                Machine.UNKNOWN, taker -> taker.accept(null), () -> {}, clock, work -> new Thread(work) {
+                Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, work -> new Thread(work) {
                     @Override
                     public void start() {
                         throw new OutOfMemoryError("unable to create native thread");
@@ -92,7 +92,7 @@ class FourLetterCommandRunnerTest {
             }
 
             @Override
-            public boolean asksMachine() {
+            public boolean needsMachineFacts() {
                 return true;
             }
 
@@ -107,7 +107,7 @@ class FourLetterCommandRunnerTest {
 
     @Test
     void stalledReaderIsDisconnected() {
-        ask();
+        sendCommand();
         clock.forward(MINUTE_MILLIS);
         commandRunner.continueResponses();
         assertFalse(reader.isClosed());

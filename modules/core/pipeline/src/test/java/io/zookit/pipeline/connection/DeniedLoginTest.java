@@ -21,7 +21,7 @@ class DeniedLoginTest {
     private final SilentConnection silent = new SilentConnection();
 
     /** Keeps what is sent. */
-    private final class Heard implements Connection {
+    private final class RecordingConnection implements Connection {
         @Override
         public PeerFacts peer() {
             return silent.peer();
@@ -48,9 +48,9 @@ class DeniedLoginTest {
         }
     }
 
-    private int deny(int xid, boolean asked, boolean needsSasl) {
+    private int deny(int xid, boolean saslRequest, boolean needsSasl) {
         ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE, needsSasl);
-        replies.deny(new ClientConnection(1, new Heard(), replies, List.of(), 0), xid, asked);
+        replies.deny(new ClientConnection(1, new RecordingConnection(), replies, List.of(), 0), xid, saslRequest);
         assertTrue(silent.isClosed());
         answer.flip().getInt();
         assertEquals(xid, answer.getInt());

@@ -26,11 +26,11 @@ class ReplyStageTest {
     private static final int REPLY_XID = 7;
 
     private final ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE);
-    private final List<Heard> heard = new ArrayList<>();
+    private final List<RecordingConnection> recorders = new ArrayList<>();
     private final List<ClientConnection> crowd = new ArrayList<>();
 
     /** Keeps what is sent, and takes it at once. */
-    private static final class Heard implements Connection {
+    private static final class RecordingConnection implements Connection {
         private final SilentConnection silent = new SilentConnection();
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
 
@@ -62,13 +62,13 @@ class ReplyStageTest {
 
     private void gather(int count) {
         for (int i = 0; i < count; i++) {
-            Heard client = new Heard();
-            heard.add(client);
+            RecordingConnection client = new RecordingConnection();
+            recorders.add(client);
             crowd.add(new ClientConnection(i, client, replies, List.of(), 0));
         }
     }
 
-    private void tellAll(WatchEventType type, String path, long zxid) {
+    private void notifyWatchers(WatchEventType type, String path, long zxid) {
         crowd.forEach(connection -> replies.event(connection, type, path, zxid));
     }
 
@@ -101,31 +101,31 @@ class ReplyStageTest {
     @Test
     void anEventForACrowdTakesNoMoreMemoryThanOneForAFew() {
         gather(CROWD);
-        tellAll(WatchEventType.NODE_DATA_CHANGED, "/config", 5);
+        notifyWatchers(WatchEventType.NODE_DATA_CHANGED, "/config", 5);
         assertTrue(writersInUse() <= ReplyStage.TOUCHED_MAX, () -> writersInUse() + " writers are in use");
         replies.flush();
         assertEquals(0, writersInUse());
         assertTrue(replies.keptBytes() > 0, "nothing is kept for the next turn");
         assertTrue(replies.keptBytes() <= ReplyStage.KEPT_BYTES_MAX, () -> replies.keptBytes() + " bytes are kept");
         byte[] expected = event(WatchEventType.NODE_DATA_CHANGED, "/config", 5);
-        heard.forEach(client -> assertArrayEquals(expected, client.bytes.toByteArray()));
+        recorders.forEach(client -> assertArrayEquals(expected, client.bytes.toByteArray()));
     }
 
     /** Events that differ in one thing only, as they do in a transaction of several changes. */
     @Test
     void eachEventIsEncodedCorrectly() {
         gather(3);
-        tellAll(WatchEventType.NODE_CREATED, "/a", 5);
-        tellAll(WatchEventType.NODE_DELETED, "/a", 5);
-        tellAll(WatchEventType.NODE_DELETED, "/b", 5);
-        tellAll(WatchEventType.NODE_DELETED, "/b", 6);
+        notifyWatchers(WatchEventType.NODE_CREATED, "/a", 5);
+        notifyWatchers(WatchEventType.NODE_DELETED, "/a", 5);
+        notifyWatchers(WatchEventType.NODE_DELETED, "/b", 5);
+        notifyWatchers(WatchEventType.NODE_DELETED, "/b", 6);
         replies.flush();
         byte[] expected = joined(
                 event(WatchEventType.NODE_CREATED, "/a", 5),
                 event(WatchEventType.NODE_DELETED, "/a", 5),
                 event(WatchEventType.NODE_DELETED, "/b", 5),
                 event(WatchEventType.NODE_DELETED, "/b", 6));
-        heard.forEach(client -> assertArrayEquals(expected, client.bytes.toByteArray()));
+        recorders.forEach(client -> assertArrayEquals(expected, client.bytes.toByteArray()));
     }
 
     @Test
@@ -133,13 +133,13 @@ class ReplyStageTest {
         gather(CROWD);
         replies.reply(crowd.get(0), REPLY_XID, 9, writer -> {
             writer.writeString("first half");
-            tellAll(WatchEventType.NODE_CREATED, "/a", 8);
+            notifyWatchers(WatchEventType.NODE_CREATED, "/a", 8);
             writer.writeString("second half");
             return ErrorCode.OK;
         });
         replies.flush();
         byte[] event = event(WatchEventType.NODE_CREATED, "/a", 8);
-        byte[] first = heard.get(0).bytes.toByteArray();
+        byte[] first = recorders.get(0).bytes.toByteArray();
         assertArrayEquals(event, Arrays.copyOf(first, event.length), "the event goes before the reply");
         JuteReader reply = new JuteReader(ByteBuffer.wrap(first, event.length + 4, first.length - event.length - 4));
         assertEquals(REPLY_XID, reply.readInt());
@@ -147,7 +147,7 @@ class ReplyStageTest {
         assertEquals(0, reply.readInt());
         assertEquals("first half", reply.readString());
         assertEquals("second half", reply.readString());
-        heard.stream().skip(1).forEach(client -> assertArrayEquals(event, client.bytes.toByteArray()));
+        recorders.stream().skip(1).forEach(client -> assertArrayEquals(event, client.bytes.toByteArray()));
         assertTrue(replies.keptBytes() <= ReplyStage.KEPT_BYTES_MAX, () -> replies.keptBytes() + " bytes are kept");
     }
 }

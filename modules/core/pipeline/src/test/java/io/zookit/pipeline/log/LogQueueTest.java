@@ -35,7 +35,7 @@ class LogQueueTest {
     void syncedSlotsAreFreeBeforeTheConsensusIsNotified() {
         List<Long> free = new ArrayList<>();
         List<BatchEventProcessor<LogEvent>> processors = new ArrayList<>();
-        Consensus consensus = new HearingConsensus(zxid -> {
+        Consensus consensus = new ListeningConsensus(zxid -> {
             free.add(ring.remainingCapacity());
             if (zxid == SLOTS) {
                 processors.get(0).halt();
@@ -86,7 +86,7 @@ class LogQueueTest {
     void theLogThreadMissesNoRoundOfTheConsensusAndEndsWhenItIsHalted() throws InterruptedException {
         BlockingQueue<Long> synced = new LinkedBlockingQueue<>();
         LogStage stage = new LogStage(
-                new EmptyLog(), new HearingConsensus(synced::add), ServerClock.system(), new Statistics(), records);
+                new EmptyLog(), new ListeningConsensus(synced::add), ServerClock.system(), new Statistics(), records);
         BatchEventProcessor<LogEvent> processor =
                 new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
         ring.addGatingSequences(processor.getSequence());
@@ -111,11 +111,11 @@ class LogQueueTest {
         log.join();
     }
 
-    private interface Hearing {
+    private interface LoggedListener {
         void logged(long zxid);
     }
 
-    private record HearingConsensus(Hearing hearing) implements Consensus {
+    private record ListeningConsensus(LoggedListener listener) implements Consensus {
         @Override
         public void start(Replica replica, long lastZxid) {}
 
@@ -124,7 +124,7 @@ class LogQueueTest {
 
         @Override
         public void logged(long zxid) {
-            hearing.logged(zxid);
+            listener.logged(zxid);
         }
 
         @Override

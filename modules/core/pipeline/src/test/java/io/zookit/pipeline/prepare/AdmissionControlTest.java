@@ -209,14 +209,14 @@ class AdmissionControlTest {
         storage.usableBytes(FLOOR - 1);
         diskSpace.beginCycle(-5_000);
         diskSpace.beginCycle(-4_001);
-        assertEquals(1, storage.looks());
+        assertEquals(1, storage.spaceChecks());
         assertTrue(diskSpace.isLow());
         storage.usableBytes(FLOOR);
         diskSpace.beginCycle(-4_001);
         assertTrue(diskSpace.isLow());
         diskSpace.beginCycle(-4_000);
         assertFalse(diskSpace.isLow());
-        assertEquals(2, storage.looks());
+        assertEquals(2, storage.spaceChecks());
     }
 
     @Test
@@ -231,7 +231,7 @@ class AdmissionControlTest {
         diskSpace.beginCycle(1);
         assertTrue(diskSpace.isLow());
         diskSpace.beginCycle(2);
-        assertEquals(2, storage.looks());
+        assertEquals(2, storage.spaceChecks());
     }
 
     @Test
@@ -262,7 +262,7 @@ class AdmissionControlTest {
     void diskSpaceIsNotCheckedWithoutAMinimum() {
         DiskSpaceMonitor careless = new DiskSpaceMonitor(storage, logGrowth, FreeSpaceFloor.NONE, () -> 0);
         careless.beginCycle(0);
-        assertEquals(0, storage.looks());
+        assertEquals(0, storage.spaceChecks());
         assertFalse(careless.isLow());
     }
 

@@ -38,7 +38,7 @@ class DeferredRequestsTest {
         return new ClientConnection(1, transport, fixture.replies, List.of(), 0);
     }
 
-    private boolean ask(ClientConnection client, int xid) {
+    private boolean deferIfNeeded(ClientConnection client, int xid) {
         return deferredRequests.deferIfNeeded(client, Request.decode(exists, xid, ByteBuffer.wrap(EXISTS), 0, false));
     }
 
@@ -57,18 +57,18 @@ class DeferredRequestsTest {
     void requestsWaitInOrderUntilEarlierResponsesAreRead() {
         SilentConnection transport = new SilentConnection();
         ClientConnection client = client(transport);
-        assertFalse(ask(client, 1));
+        assertFalse(deferIfNeeded(client, 1));
         answer(client, new byte[MEGABYTE]);
-        assertTrue(ask(client, 2));
+        assertTrue(deferIfNeeded(client, 2));
         work();
         assertEquals(List.of(), carriedOut);
 
         transport.take(MEGABYTE);
-        assertTrue(ask(client, 3), "what comes later waits behind what came before");
+        assertTrue(deferIfNeeded(client, 3), "what comes later waits behind what came before");
         unread.markDrained(client);
         work();
         assertEquals(List.of(2, 3), carriedOut);
-        assertFalse(ask(client, 4));
+        assertFalse(deferIfNeeded(client, 4));
         transport.take(Long.MAX_VALUE);
         unread.markDrained(client);
         work();
@@ -80,7 +80,7 @@ class DeferredRequestsTest {
         SilentConnection transport = new SilentConnection();
         ClientConnection client = client(transport);
         answer(client, new byte[MEGABYTE]);
-        assertTrue(ask(client, 1));
+        assertTrue(deferIfNeeded(client, 1));
         work();
         transport.take(Long.MAX_VALUE);
         assertTrue(deferredRequests.nextDeadlineMillis(fixture.clock.monotonicMillis()) < Long.MAX_VALUE);
@@ -127,7 +127,7 @@ class DeferredRequestsTest {
         answer(client, new byte[MEGABYTE]);
         int xid = 0;
         while (!client.isQueueFull()) {
-            assertTrue(ask(client, ++xid));
+            assertTrue(deferIfNeeded(client, ++xid));
         }
         transport.take(Long.MAX_VALUE);
         unread.markDrained(client);
@@ -141,7 +141,7 @@ class DeferredRequestsTest {
     void deferredRequestsRunAfterTheClientDisconnects() {
         ClientConnection client = client(new SilentConnection());
         answer(client, new byte[MEGABYTE]);
-        assertTrue(ask(client, 1));
+        assertTrue(deferIfNeeded(client, 1));
         client.markClosed();
         assertTrue(deferredRequests.finish(client, (connection, request) -> carriedOut.add(request.xid())));
         assertEquals(List.of(1), carriedOut);
@@ -153,7 +153,7 @@ class DeferredRequestsTest {
     void aClientThatWasLetGoIsFinishedWithoutCredit() {
         ClientConnection client = client(new SilentConnection());
         answer(client, new byte[MEGABYTE]);
-        assertTrue(ask(client, 1));
+        assertTrue(deferIfNeeded(client, 1));
         client.abandon();
         client.markClosed();
         fixture.proposals.addForwarded(Integer.MAX_VALUE);

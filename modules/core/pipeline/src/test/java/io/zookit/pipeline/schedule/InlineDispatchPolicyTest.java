@@ -13,7 +13,7 @@ class InlineDispatchPolicyTest {
     private final InlineDispatchPolicy dispatch =
             new InlineDispatchPolicy(new StateExecutor(rounds::incrementAndGet, home::add));
 
-    private void tellOfRounds() {
+    private void endConsensusCycle() {
         dispatch.consensusCycleEnded();
         home.remove().run();
         rounds.set(0);
@@ -27,7 +27,7 @@ class InlineDispatchPolicyTest {
 
     @Test
     void smallBatchesRunAtCycleEndAndLargeOnesAreHandedOff() {
-        tellOfRounds();
+        endConsensusCycle();
         dispatch.announce(1);
         assertEquals(0, rounds.get());
         dispatch.consensusCycleEnded();
@@ -43,7 +43,7 @@ class InlineDispatchPolicyTest {
     /** After a start the first commit may stand before the end of the log, up to where the owner was told that it may apply. */
     @Test
     void negativeWorkCountDoesNotCancelPendingWork() {
-        tellOfRounds();
+        endConsensusCycle();
         dispatch.announce(1);
         dispatch.announce(-5);
         dispatch.consensusCycleEnded();

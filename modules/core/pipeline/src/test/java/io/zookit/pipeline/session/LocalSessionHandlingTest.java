@@ -61,12 +61,12 @@ class LocalSessionHandlingTest {
             Client client = server.open();
             assertNotEquals(0, client.sessionId());
             server.clock.forward(TIMEOUT_MILLIS / 2);
-            server.heard(client);
+            server.touch(client);
             assertTrue(server.write(client, OpCode.CLOSE_SESSION, new byte[0]));
             assertTrue(client.transport.isClosed());
             server.lose(client);
             assertEquals(0, server.state.localSessions().size());
-            assertEquals(List.of(), server.consensus.said(), "as " + role);
+            assertEquals(List.of(), server.consensus.drainCalls(), "as " + role);
         }
     }
 
@@ -80,7 +80,7 @@ class LocalSessionHandlingTest {
         lead(fixture);
         Client client = fixture.open();
         fixture.pass(TIMEOUT_MILLIS - 1);
-        fixture.heard(client);
+        fixture.touch(client);
         fixture.pass(TIMEOUT_MILLIS - 1);
         assertFalse(client.transport.isClosed());
         fixture.pass(1);
@@ -88,7 +88,7 @@ class LocalSessionHandlingTest {
         assertEquals(0, fixture.state.localSessions().size());
         Client late = fixture.resume(client.sessionId());
         assertTrue(late.transport.isClosed());
-        assertEquals(List.of(), fixture.consensus.said());
+        assertEquals(List.of(), fixture.consensus.drainCalls());
     }
 
     @Test
@@ -109,9 +109,9 @@ class LocalSessionHandlingTest {
         assertEquals(first.sessionId(), second.sessionId());
         Client wrong = fixture.connect(first.sessionId(), new byte[16]);
         assertTrue(wrong.transport.isClosed());
-        assertEquals(List.of(), fixture.consensus.said());
+        assertEquals(List.of(), fixture.consensus.drainCalls());
         fixture.resume(ELSEWHERE);
-        assertEquals(List.of("revalidate 0x" + Long.toHexString(ELSEWHERE)), fixture.consensus.said());
+        assertEquals(List.of("revalidate 0x" + Long.toHexString(ELSEWHERE)), fixture.consensus.drainCalls());
     }
 
     @Test
@@ -119,7 +119,7 @@ class LocalSessionHandlingTest {
         follow();
         Client client = fixture.open();
         assertFalse(fixture.write(client, OpCode.CREATE, create("/a", false)));
-        assertEquals(List.of("forward CREATE" + of(client)), fixture.consensus.said());
+        assertEquals(List.of("forward CREATE" + of(client)), fixture.consensus.drainCalls());
         assertTrue(client.connection.session().isLocal());
     }
 
@@ -135,11 +135,11 @@ class LocalSessionHandlingTest {
                         "forward CREATE_SESSION" + of(client),
                         "forward CREATE" + of(client),
                         "forward CREATE" + of(client)),
-                fixture.consensus.said());
+                fixture.consensus.drainCalls());
         fixture.pass(10 * TIMEOUT_MILLIS);
         assertFalse(client.transport.isClosed(), "its silence is the leader's business now");
-        fixture.heard(client);
-        assertEquals(List.of("touched" + of(client)), fixture.consensus.said());
+        fixture.touch(client);
+        assertEquals(List.of("touched" + of(client)), fixture.consensus.drainCalls());
         arrives(1, client.sessionId(), 0, new Txn.CreateSession(TIMEOUT_MILLIS));
         assertSame(session, fixture.state.sessions().find(client.sessionId()));
         assertSame(client.connection, session.connection());
@@ -151,13 +151,13 @@ class LocalSessionHandlingTest {
         follow();
         Client client = fixture.open();
         fixture.write(client, OpCode.CREATE, create("/a", true));
-        fixture.consensus.said();
+        fixture.consensus.drainCalls();
         fixture.lose(client);
         Client again = fixture.resume(client.sessionId());
         assertNull(again.connection.session());
         arrives(1, client.sessionId(), 0, new Txn.CreateSession(TIMEOUT_MILLIS));
         assertEquals(client.sessionId(), again.sessionId());
-        assertEquals(List.of("touched" + of(again)), fixture.consensus.said());
+        assertEquals(List.of("touched" + of(again)), fixture.consensus.drainCalls());
     }
 
     @Test
@@ -175,14 +175,14 @@ class LocalSessionHandlingTest {
         Client client = fixture.open();
         fixture.write(client, OpCode.CREATE, create("/a", true));
         assertEquals(
-                List.of("propose CreateSession" + of(client), "propose Create" + of(client)), fixture.consensus.said());
+                List.of("propose CreateSession" + of(client), "propose Create" + of(client)), fixture.consensus.drainCalls());
         assertTrue(fixture.leader.isOpening(client.sessionId()));
         fixture.commit();
         assertFalse(fixture.leader.isOpening(client.sessionId()));
         assertNotNull(fixture.state.sessions().find(client.sessionId()));
         assertEquals(1, fixture.state.tree().ephemeralCount());
         fixture.pass(TIMEOUT_MILLIS);
-        assertEquals(List.of("propose CloseSession" + of(client)), fixture.consensus.said());
+        assertEquals(List.of("propose CloseSession" + of(client)), fixture.consensus.drainCalls());
         fixture.commit();
         assertEquals(0, fixture.state.tree().ephemeralCount());
         assertTrue(client.transport.isClosed());
@@ -201,7 +201,7 @@ class LocalSessionHandlingTest {
                         "propose Create" + of(client),
                         "propose CloseSession" + of(client),
                         "propose Rejected" + of(client)),
-                fixture.consensus.said());
+                fixture.consensus.drainCalls());
         fixture.commit();
         assertEquals(0, fixture.state.tree().ephemeralCount());
         assertNull(fixture.state.findSession(client.sessionId()));
@@ -214,13 +214,13 @@ class LocalSessionHandlingTest {
         Client client = fixture.open();
         fixture.leader.revalidate(LEARNER, client.sessionId(), TIMEOUT_MILLIS);
         fixture.write(client, OpCode.CREATE, create("/a", true));
-        fixture.consensus.said();
+        fixture.consensus.drainCalls();
         fixture.leader.revalidate(LEARNER, client.sessionId(), TIMEOUT_MILLIS);
         assertFalse(fixture.sessions.owns(client.connection));
-        assertEquals(List.of(), fixture.consensus.said(), "its last write comes first");
+        assertEquals(List.of(), fixture.consensus.drainCalls(), "its last write comes first");
         fixture.commit();
         fixture.leader.processQueued();
-        assertEquals(List.of("revalidated" + of(client) + " true"), fixture.consensus.said());
+        assertEquals(List.of("revalidated" + of(client) + " true"), fixture.consensus.drainCalls());
     }
 
     @Test
@@ -228,7 +228,7 @@ class LocalSessionHandlingTest {
         lead(fixture);
         Client client = fixture.open();
         fixture.leader.revalidate(LEARNER, client.sessionId(), TIMEOUT_MILLIS);
-        assertEquals(List.of("revalidated" + of(client) + " false"), fixture.consensus.said());
+        assertEquals(List.of("revalidated" + of(client) + " false"), fixture.consensus.drainCalls());
         assertTrue(fixture.sessions.owns(client.connection));
     }
 
@@ -240,43 +240,43 @@ class LocalSessionHandlingTest {
             Client client = server.open();
             assertTrue(server.write(client, OpCode.CREATE, create("/a", true)));
             assertTrue(server.write(client, OpCode.CREATE2, create("/a", true)));
-            assertEquals(List.of(), server.consensus.said());
+            assertEquals(List.of(), server.consensus.drainCalls());
             assertTrue(client.connection.session().isLocal());
         }
     }
 
-    private String asked(PipelineFixture leading, long sessionId, boolean ephemeral) {
+    private String proposedTxnType(PipelineFixture leading, long sessionId, boolean ephemeral) {
         leading.leader.requested(
                 LEARNER,
                 new ForwardedRequest(sessionId, 1, OpCode.CREATE.code(), create("/by-other", ephemeral), List.of()));
         leading.leader.processQueued();
-        return leading.consensus.said().get(0).split(" ")[1];
+        return leading.consensus.drainCalls().get(0).split(" ")[1];
     }
 
     @Test
     void leaderTrustsLocalSessionsOfOtherServersButNotUnknownOnesOfItsOwn() {
         lead(fixture);
-        assertEquals("Create", asked(fixture, ELSEWHERE, false));
-        assertEquals("Rejected", asked(fixture, ELSEWHERE, true), "ephemerals need a session that all know");
-        assertEquals("Rejected", asked(fixture, 0x0100_0000_0000_0001L, false), "it would know");
-        assertEquals("Rejected", asked(fixture, 0, false));
+        assertEquals("Create", proposedTxnType(fixture, ELSEWHERE, false));
+        assertEquals("Rejected", proposedTxnType(fixture, ELSEWHERE, true), "ephemerals need a session that all know");
+        assertEquals("Rejected", proposedTxnType(fixture, 0x0100_0000_0000_0001L, false), "it would know");
+        assertEquals("Rejected", proposedTxnType(fixture, 0, false));
         PipelineFixture without = new PipelineFixture(SessionScope.GLOBAL);
         lead(without);
-        assertEquals("Rejected", asked(without, ELSEWHERE, false));
+        assertEquals("Rejected", proposedTxnType(without, ELSEWHERE, false));
     }
 
     @Test
     void untrackedLearnerSessionMayArriveOverAnotherLink() {
         lead(fixture);
-        asked(fixture, ELSEWHERE, false);
+        proposedTxnType(fixture, ELSEWHERE, false);
         fixture.leader.requested(
                 LEARNER + 1,
                 new ForwardedRequest(ELSEWHERE, 2, OpCode.CREATE.code(), create("/again", false), List.of()));
         fixture.leader.processQueued();
-        assertEquals(List.of("propose Create 0x" + Long.toHexString(ELSEWHERE)), fixture.consensus.said());
+        assertEquals(List.of("propose Create 0x" + Long.toHexString(ELSEWHERE)), fixture.consensus.drainCalls());
         fixture.leader.touched(List.of(new TouchedSession(ELSEWHERE, TIMEOUT_MILLIS)));
         fixture.pass(TIMEOUT_MILLIS);
-        assertEquals(List.of(), fixture.consensus.said(), "nothing is kept of it");
+        assertEquals(List.of(), fixture.consensus.drainCalls(), "nothing is kept of it");
     }
 
     @Test

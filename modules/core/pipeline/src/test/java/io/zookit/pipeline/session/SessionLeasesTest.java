@@ -33,14 +33,14 @@ class SessionLeasesTest {
     /** Returns whether the request has to wait. */
     private boolean waits(Client client, OpCode code) {
         boolean held = fixture.deferredRequests.deferIfNeeded(client.connection, fixture.receive(code));
-        fixture.heard(client);
+        fixture.touch(client);
         return held;
     }
 
     private List<String> sendRenewals() {
-        fixture.consensus.said();
+        fixture.consensus.drainCalls();
         fixture.leases.run(fixture.clock.monotonicMillis());
-        return fixture.consensus.said();
+        return fixture.consensus.drainCalls();
     }
 
     private List<OpCode> released() {
@@ -138,7 +138,7 @@ class SessionLeasesTest {
         fixture.leader.leasesRequested(
                 7, List.of(new TouchedSession(1, 500), new TouchedSession(2, 500), new TouchedSession(3, 500)));
 
-        assertEquals(List.of("confirm for 7 without [2, 3]"), fixture.consensus.said());
+        assertEquals(List.of("confirm for 7 without [2, 3]"), fixture.consensus.drainCalls());
     }
 
     /** This also protects the clients of a standalone server, which needs no renewals. */

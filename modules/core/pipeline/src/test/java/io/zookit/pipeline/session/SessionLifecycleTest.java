@@ -160,7 +160,7 @@ class SessionLifecycleTest {
             fixture.write(busy, OpCode.CREATE, PipelineFixture.create("/" + i, false));
         }
         fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
-        fixture.heard(silent);
+        fixture.touch(silent);
         fixture.commit();
         fixture.pass(0);
         assertFalse(session(silent.sessionId()).isClosing());

@@ -40,7 +40,7 @@ class SessionMovesTest {
     void aFollowerAttachesTheConnectionWhenItAppliesItsOwnMove() {
         become(Role.FOLLOWING, true);
         Client client = fixture.resume(SESSION);
-        assertEquals(List.of("forward MOVE 0x200000000000001"), fixture.consensus.said());
+        assertEquals(List.of("forward MOVE 0x200000000000001"), fixture.consensus.drainCalls());
 
         fixture.commitFromLeader(SESSION, MoveRecords.token(2, 0), MOVED);
         assertNull(client.connection.session(), "that was the move of another member");
@@ -131,11 +131,11 @@ class SessionMovesTest {
         become(Role.LEADING, true);
 
         fixture.leader.revalidate(LEARNER, SESSION, PipelineFixture.TIMEOUT_MILLIS);
-        assertEquals(List.of("propose Rejected 0x200000000000001"), fixture.consensus.said());
+        assertEquals(List.of("propose Rejected 0x200000000000001"), fixture.consensus.drainCalls());
 
         fixture.commit();
         fixture.leader.processQueued();
-        assertEquals(List.of("revalidated 0x200000000000001 true"), fixture.consensus.said());
+        assertEquals(List.of("revalidated 0x200000000000001 true"), fixture.consensus.drainCalls());
     }
 
     /** A replaced leader does not know the sessions of later epochs. It cannot commit, so it cannot report one as expired. */
