@@ -174,12 +174,12 @@ final class AdminPages {
      * Returns the primary name of a command, given its name or an alias. As in Apache ZooKeeper, a response contains
      * the primary name even if the request used an alias.
      */
-    private String fullName(String asked) {
+    private String fullName(String requested) {
         return server.commands().stream()
-                .filter(command -> command.aliases().contains(asked))
+                .filter(command -> command.aliases().contains(requested))
                 .map(Command::name)
                 .findFirst()
-                .orElse(asked);
+                .orElse(requested);
     }
 
     /**

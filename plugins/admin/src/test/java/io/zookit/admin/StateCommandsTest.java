@@ -102,7 +102,7 @@ class StateCommandsTest {
         }
     }
 
-    private HttpAnswer ask(
+    private HttpAnswer send(
             String method, String name, @Nullable String authorization, Map<String, String> parameters, byte[] body) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         HttpRequest request = new HttpRequest(
@@ -135,7 +135,7 @@ class StateCommandsTest {
     void unauthorizedRequestIsRejected(@Nullable String authorization, int status, String error) throws IOException {
         for (String name : List.of("snapshot", "restore")) {
             String method = name.equals("snapshot") ? "GET" : "POST";
-            HttpAnswer answer = ask(method, name, authorization, Map.of(), new byte[0]);
+            HttpAnswer answer = send(method, name, authorization, Map.of(), new byte[0]);
             assertEquals(status, answer.status());
             assertEquals(
                     "{\n  \"command\" : \"" + name + "\",\n  \"error\" : \"" + error + "\"\n}",
@@ -146,7 +146,7 @@ class StateCommandsTest {
 
     @Test
     void aSnapshotThatWasTakenCanBeRestored() throws IOException {
-        HttpAnswer answer = ask("GET", "snap", "digest root:a b", Map.of("streaming", "TRUE"), new byte[0]);
+        HttpAnswer answer = send("GET", "snap", "digest root:a b", Map.of("streaming", "TRUE"), new byte[0]);
         byte[] stream = body(answer);
         assertEquals(200, answer.status());
         assertEquals(
@@ -158,7 +158,7 @@ class StateCommandsTest {
                         "snapshot_size",
                         Integer.toString(stream.length)),
                 answer.headers());
-        HttpAnswer restore = ask("POST", "rest", "ip", Map.of(), stream);
+        HttpAnswer restore = send("POST", "rest", "ip", Map.of(), stream);
         assertEquals(
                 "{\n  \"last_zxid\" : 4294967299,\n  \"command\" : \"restore\",\n  \"error\" : null\n}",
                 new String(body(restore), StandardCharsets.UTF_8));
@@ -167,7 +167,7 @@ class StateCommandsTest {
 
     @Test
     void withoutAStreamItIsOnlyTaken() throws IOException {
-        HttpAnswer answer = ask("GET", "snapshot", "ip", Map.of("streaming", "false"), new byte[0]);
+        HttpAnswer answer = send("GET", "snapshot", "ip", Map.of("streaming", "false"), new byte[0]);
         assertTrue(answer.headers().containsKey("snapshot_size"), answer::toString);
         assertEquals(
                 "{\n  \"command\" : \"snapshot\",\n  \"error\" : null\n}",
@@ -176,29 +176,29 @@ class StateCommandsTest {
 
     @Test
     void commandsAreRateLimitedPerInterval() {
-        assertEquals(200, ask("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
-        assertEquals(429, ask("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
+        assertEquals(200, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
+        assertEquals(429, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
         assertEquals(1, snapshots.refused());
         clock.forward(Duration.ofMillis(INTERVAL_MILLIS));
-        assertEquals(200, ask("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
+        assertEquals(200, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
     }
 
     @Test
     void invalidSnapshotAndDisabledCommandsFail() throws IOException {
-        HttpAnswer broken = ask("POST", "restore", "ip", Map.of(), new byte[100]);
+        HttpAnswer broken = send("POST", "restore", "ip", Map.of(), new byte[100]);
         assertEquals(500, broken.status());
         assertTrue(new String(body(broken), StandardCharsets.UTF_8).contains("nothing has changed"));
-        assertEquals(405, ask("GET", "restore", "ip", Map.of(), new byte[0]).status());
-        assertEquals(405, ask("POST", "snapshot", "ip", Map.of(), new byte[0]).status());
+        assertEquals(405, send("GET", "restore", "ip", Map.of(), new byte[0]).status());
+        assertEquals(405, send("POST", "snapshot", "ip", Map.of(), new byte[0]).status());
         commands = commands(false);
-        assertEquals(503, ask("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
-        assertEquals(503, ask("POST", "restore", "ip", Map.of(), new byte[0]).status());
+        assertEquals(503, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
+        assertEquals(503, send("POST", "restore", "ip", Map.of(), new byte[0]).status());
     }
 
     @ParameterizedTest
     @CsvSource({"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"})
     void otherMethodsTakeNoSnapshot(String method) {
-        HttpAnswer answer = ask(method, "snapshot", "ip", Map.of(), new byte[0]);
+        HttpAnswer answer = send(method, "snapshot", "ip", Map.of(), new byte[0]);
         assertEquals(405, answer.status());
         assertEquals("GET", answer.headers().get("Allow"));
         assertEquals(0, snapshots.take(), "the rate limit is unused");
@@ -206,11 +206,11 @@ class StateCommandsTest {
 
     @Test
     void status401HasAChallenge() {
-        assertTrue(ask("GET", "snapshot", null, Map.of(), new byte[0]).headers().containsKey("WWW-Authenticate"));
+        assertTrue(send("GET", "snapshot", null, Map.of(), new byte[0]).headers().containsKey("WWW-Authenticate"));
     }
 
     private HttpAnswer shed(String authorization, String body) {
-        return ask("POST", "shed", authorization, Map.of(), body.getBytes(StandardCharsets.UTF_8));
+        return send("POST", "shed", authorization, Map.of(), body.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -218,7 +218,7 @@ class StateCommandsTest {
         String half = "{\"percentage\": 50}";
         assertEquals(401, shed(null, half).status());
         assertEquals(403, shed("digest other:x", half).status());
-        assertEquals(405, ask("GET", "shed", "ip", Map.of(), new byte[0]).status());
+        assertEquals(405, send("GET", "shed", "ip", Map.of(), new byte[0]).status());
         for (String invalid : List.of(
                 "",
                 "{}",

@@ -84,7 +84,7 @@ final class ConsolePages implements AutoCloseable {
         if (!request.path().startsWith(REQUESTS)) {
             return PageFiles.answer(request.path().substring(PATH.length()).replaceFirst("^/", ""));
         }
-        if (!page.asks(request)) {
+        if (!page.isSourceOf(request)) {
             throw new RefusedException(RefusedException.FORBIDDEN, "cross-site requests are not allowed");
         }
         String name = request.path().substring(REQUESTS.length());

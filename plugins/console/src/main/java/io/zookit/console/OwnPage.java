@@ -26,7 +26,7 @@ record OwnPage(Set<String> names) {
      * Returns whether a request comes from the console's page or from a non-browser client. A request that changes
      * state must include its origin.
      */
-    boolean asks(PageRequest request) {
+    boolean isSourceOf(PageRequest request) {
         String site = request.headers().getOrDefault("sec-fetch-site", "none");
         if (!site.equals("same-origin") && !site.equals("none")) {
             return false;

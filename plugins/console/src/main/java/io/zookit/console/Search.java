@@ -104,7 +104,7 @@ final class Search implements Traversal {
             List<String> others = new ArrayList<>();
             paths.forEach(path -> (wanted.isCalled(path) ? found : others).add(path));
             if (values) {
-                bytes += lookInto(others, found);
+                bytes += searchData(others, found);
             }
             goDown(visits, paths);
             seen += paths.size();
@@ -148,10 +148,10 @@ final class Search implements Traversal {
         return visits;
     }
 
-    private long lookInto(List<String> paths, List<String> found) {
+    private long searchData(List<String> paths, List<String> found) {
         long bytes = 0;
         int at = 0;
-        for (Answer answer : znodes.askAll(OpCode.GET_DATA, paths)) {
+        for (Answer answer : znodes.sendAll(OpCode.GET_DATA, paths)) {
             String path = paths.get(at++);
             byte[] data = isThere(answer, path) ? answer.body().readBuffer() : null;
             if (data != null) {
@@ -166,7 +166,7 @@ final class Search implements Traversal {
 
     private void goDown(List<Visit> visits, List<String> paths) {
         int at = 0;
-        for (Answer answer : znodes.askAll(OpCode.GET_CHILDREN, paths)) {
+        for (Answer answer : znodes.sendAll(OpCode.GET_CHILDREN, paths)) {
             Visit visit = visits.get(at++);
             if (isThere(answer, visit.path())) {
                 Level below = new Level(visit.link(), answer.body());

@@ -95,7 +95,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
             body.writeString("digest");
             body.writeBuffer(credentials);
             // If the credentials are rejected, the session ends.
-            CompletableFuture<Answer> unused = ask(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
+            CompletableFuture<Answer> unused = sendRequest(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
         }
     }
 
@@ -104,12 +104,12 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
      *
      * @param budget the remaining memory for responses, in bytes; several requests can share one budget
      */
-    synchronized CompletableFuture<Answer> ask(OpCode operation, byte[] body, AtomicLong budget) {
+    synchronized CompletableFuture<Answer> sendRequest(OpCode operation, byte[] body, AtomicLong budget) {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
-        return ask(lastXid, operation, body, budget);
+        return sendRequest(lastXid, operation, body, budget);
     }
 
-    private synchronized CompletableFuture<Answer> ask(int xid, OpCode operation, byte[] body, AtomicLong budget) {
+    private synchronized CompletableFuture<Answer> sendRequest(int xid, OpCode operation, byte[] body, AtomicLong budget) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         Connection connection = server;
         if (end != null || connection == null) {
@@ -202,6 +202,6 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     /** Ends the session. The server then closes the connection. */
     @Override
     public void close() {
-        CompletableFuture<Answer> unused = ask(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());
+        CompletableFuture<Answer> unused = sendRequest(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());
     }
 }

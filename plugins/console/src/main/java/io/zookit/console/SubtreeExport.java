@@ -66,8 +66,8 @@ final class SubtreeExport implements Traversal {
      */
     private int exportBatch(StringBuilder text) {
         List<String> paths = pending.peek(batch);
-        Iterator<Answer> values = znodes.askAll(OpCode.GET_DATA, paths).iterator();
-        Iterator<Answer> acls = znodes.askAll(OpCode.GET_ACL, paths).iterator();
+        Iterator<Answer> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
+        Iterator<Answer> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
         int visited = 0;
         for (String path : paths) {
             pending.pop();

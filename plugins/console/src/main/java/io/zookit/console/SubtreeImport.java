@@ -151,8 +151,8 @@ final class SubtreeImport {
      */
     private List<ZnodeRequest> plan(List<Entry> batch, boolean replace) {
         List<String> paths = batch.stream().map(entry -> path(entry.place())).toList();
-        Iterator<Answer> values = znodes.askAll(OpCode.GET_DATA, paths).iterator();
-        Iterator<Answer> acls = znodes.askAll(OpCode.GET_ACL, paths).iterator();
+        Iterator<Answer> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
+        Iterator<Answer> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
         List<ZnodeRequest> requests = new ArrayList<>();
         for (int i = 0; i < batch.size(); i++) {
             Entry entry = batch.get(i);
@@ -188,7 +188,7 @@ final class SubtreeImport {
         long refused = 0;
         for (List<Map.Entry<String, Integer>> batch :
                 batches(List.copyOf(wantedCounters().entrySet()))) {
-            Iterator<Answer> stats = znodes.askAll(
+            Iterator<Answer> stats = znodes.sendAll(
                             OpCode.EXISTS, batch.stream().map(Map.Entry::getKey).toList())
                     .iterator();
             List<ZnodeRequest> requests = new ArrayList<>();

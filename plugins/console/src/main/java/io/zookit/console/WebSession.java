@@ -51,7 +51,7 @@ final class WebSession implements AutoCloseable {
     }
 
     /** Records the time of a request. */
-    WebSession asksAt(long nowMillis) {
+    WebSession markUsed(long nowMillis) {
         usedMillis = nowMillis;
         return this;
     }

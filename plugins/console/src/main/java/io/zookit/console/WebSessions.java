@@ -120,7 +120,7 @@ final class WebSessions implements AutoCloseable {
         Login login = token == null ? null : logins.get(token);
         return login == null || !login.address().equals(address)
                 ? Optional.empty()
-                : Optional.of(login.visitor().asksAt(clock.monotonicMillis()));
+                : Optional.of(login.visitor().markUsed(clock.monotonicMillis()));
     }
 
     /**
@@ -164,7 +164,7 @@ final class WebSessions implements AutoCloseable {
     private WebSession guest(PeerFacts client) {
         Place place = new Place(client.remoteAddress().getAddress(), client.certificates());
         return guests.computeIfAbsent(place, unused -> new WebSession(server, client, null, false, kept))
-                .asksAt(clock.monotonicMillis());
+                .markUsed(clock.monotonicMillis());
     }
 
     private static <T> T removeFirst(Map<?, T> all) {
@@ -194,7 +194,7 @@ final class WebSessions implements AutoCloseable {
         byte[] number = new byte[TOKEN_BYTES];
         random.nextBytes(number);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(number);
-        WebSession user = new WebSession(server, client, credentials, writes, kept).asksAt(clock.monotonicMillis());
+        WebSession user = new WebSession(server, client, credentials, writes, kept).markUsed(clock.monotonicMillis());
         Login left = null;
         synchronized (this) {
             logins.put(token, new Login(user, address));

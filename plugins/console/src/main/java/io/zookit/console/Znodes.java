@@ -73,7 +73,7 @@ final class Znodes implements AutoCloseable {
     /** Returns the stats of several znodes in the given order, with {@code null} for a deleted znode. */
     List<@Nullable Stat> stats(List<String> paths) {
         List<@Nullable Stat> stats = new ArrayList<>();
-        for (Answer answer : askAll(OpCode.EXISTS, paths)) {
+        for (Answer answer : sendAll(OpCode.EXISTS, paths)) {
             stats.add(answer.error() == ErrorCode.OK.code() ? answer.body().readStat() : null);
         }
         return stats;
@@ -125,14 +125,14 @@ final class Znodes implements AutoCloseable {
      * Pipelines one read for each path, and returns the responses in order. A response that exceeds the batch's memory
      * budget is discarded, and is requested again individually when the iteration reaches it.
      */
-    Iterable<Answer> askAll(OpCode operation, List<String> paths) {
+    Iterable<Answer> sendAll(OpCode operation, List<String> paths) {
         AtomicLong budget = new AtomicLong(ResponseLimits.BUFFER_BYTES);
-        List<CompletableFuture<Answer>> asked = paths.stream()
+        List<CompletableFuture<Answer>> responses = paths.stream()
                 .map(path -> send(ZnodeRequest.read(operation, path), budget))
                 .toList();
         return () -> IntStream.range(0, paths.size())
                 .mapToObj(i -> {
-                    Answer answer = await(asked.get(i));
+                    Answer answer = await(responses.get(i));
                     return answer.error() == Answer.TOO_LARGE
                             ? attempt(ZnodeRequest.read(operation, paths.get(i)))
                             : answer;
@@ -141,7 +141,7 @@ final class Znodes implements AutoCloseable {
     }
 
     private CompletableFuture<Answer> send(ZnodeRequest request, AtomicLong budget) {
-        return session().ask(request.operation(), request.body(), budget);
+        return session().sendRequest(request.operation(), request.body(), budget);
     }
 
     private synchronized ServerSession session() {
@@ -181,9 +181,9 @@ final class Znodes implements AutoCloseable {
                 ResponseLimits.abbreviate(path));
     }
 
-    private static Answer await(CompletableFuture<Answer> asked) {
+    private static Answer await(CompletableFuture<Answer> response) {
         try {
-            return asked.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException ended) {
             Throwable reason = ended.getCause();
             throw new ServerBusyException(

@@ -37,17 +37,17 @@ final class Browser {
      * @param query names and values in turn
      */
     Page get(String path, String... query) {
-        return ask("GET", path, "", headers, query);
+        return send("GET", path, "", headers, query);
     }
 
     /** Has something done, from the console's own page. */
     Page post(String path, String body, String... query) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put("origin", "http://" + headers.get("host"));
-        return ask("POST", path, body, all, query);
+        return send("POST", path, body, all, query);
     }
 
-    Page ask(String method, String path, String body, Map<String, String> sent, String... query) {
+    Page send(String method, String path, String body, Map<String, String> sent, String... query) {
         Map<String, String> parameters = new LinkedHashMap<>();
         for (int i = 0; i < query.length; i += 2) {
             parameters.put(query[i], query[i + 1]);

@@ -146,14 +146,14 @@ class ConsoleTest {
     @Test
     void crossSiteRequestsAreRejected() {
         Map<String, String> headers = new LinkedHashMap<>(ann.headers);
-        assertPage(403, "cross-site", ann.ask("POST", API + "create", "", headers, "path", "/a"));
+        assertPage(403, "cross-site", ann.send("POST", API + "create", "", headers, "path", "/a"));
         headers.put("origin", "http://localhost:3000");
-        assertPage(403, "cross-site", ann.ask("POST", API + "create", "", headers, "path", "/a"));
+        assertPage(403, "cross-site", ann.send("POST", API + "create", "", headers, "path", "/a"));
         headers.put("origin", "null");
-        assertPage(403, "cross-site", ann.ask("POST", API + "create", "", headers, "path", "/a"));
+        assertPage(403, "cross-site", ann.send("POST", API + "create", "", headers, "path", "/a"));
         headers.put("sec-fetch-site", "same-site");
-        assertPage(403, "cross-site", ann.ask("GET", API + "znode", "", headers, "path", "/"));
-        assertPage(405, "GET and POST", ann.ask("PUT", API + "create", "", headers, "path", "/a"));
+        assertPage(403, "cross-site", ann.send("GET", API + "znode", "", headers, "path", "/"));
+        assertPage(405, "GET and POST", ann.send("PUT", API + "create", "", headers, "path", "/a"));
         assertPage(404, "/a does not exist", ann.get(API + "znode", "path", "/a"));
     }
 

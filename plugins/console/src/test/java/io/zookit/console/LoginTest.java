@@ -151,19 +151,19 @@ class LoginTest {
                 "host", "127.0.0.1:8080", "origin", "https://Zoo.example.org:8443", "sec-fetch-site", "same-origin"));
         assertEquals(
                 403,
-                browser(Browser.HERE).ask("POST", LOGIN, "ann:secret", headers).status());
+                browser(Browser.HERE).send("POST", LOGIN, "ann:secret", headers).status());
         ManagementPlugin proxied = PluginUnderTest.create(
                 new ConsoleProvider(),
                 Map.of("users", ConsoleServer.ANN, "hostNames", "other.example, zoo.example.org"),
                 clock);
         proxied.start(new Starting());
         Browser browser = new Browser(proxied.pages().orElseThrow(), Browser.HERE);
-        assertEquals(200, browser.ask("POST", LOGIN, "ann:secret", headers).status());
+        assertEquals(200, browser.send("POST", LOGIN, "ann:secret", headers).status());
         headers.put("origin", "https://zoo.example.org.other.example");
-        assertEquals(403, browser.ask("POST", LOGIN, "ann:secret", headers).status());
+        assertEquals(403, browser.send("POST", LOGIN, "ann:secret", headers).status());
         headers.put("origin", "https://other.example");
         headers.put("sec-fetch-site", "cross-site");
-        assertEquals(403, browser.ask("POST", LOGIN, "ann:secret", headers).status());
+        assertEquals(403, browser.send("POST", LOGIN, "ann:secret", headers).status());
         proxied.close();
     }
 

@@ -18,7 +18,7 @@ final class Connections {
     private final ServerClock clock;
     private final int max;
     private Map<Long, Map<?, ?>> bySession = Map.of();
-    private long askedMillis = Long.MIN_VALUE;
+    private long queriedMillis = Long.MIN_VALUE;
 
     /**
      * Creates an empty cache.
@@ -34,14 +34,14 @@ final class Connections {
     /** Returns the entries of the {@code connections} command by session ID. */
     synchronized Map<Long, Map<?, ?>> bySession() {
         long nowMillis = clock.monotonicMillis();
-        if (askedMillis == Long.MIN_VALUE || nowMillis - askedMillis >= FRESH_MILLIS) {
-            bySession = ask();
-            askedMillis = nowMillis;
+        if (queriedMillis == Long.MIN_VALUE || nowMillis - queriedMillis >= FRESH_MILLIS) {
+            bySession = query();
+            queriedMillis = nowMillis;
         }
         return bySession;
     }
 
-    private Map<Long, Map<?, ?>> ask() {
+    private Map<Long, Map<?, ?>> query() {
         ResponseCache facts = new ResponseCache(server);
         Map<Long, Map<?, ?>> found = new LinkedHashMap<>();
         boolean few = facts.find("server_stats", "server_stats", "num_alive_client_connections") instanceof Number count

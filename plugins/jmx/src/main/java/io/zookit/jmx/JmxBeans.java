@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class JmxBeans implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxBeans.class);
-    private static final long LOOK_MILLIS = 5_000;
+    private static final long REFRESH_MILLIS = 5_000;
     private static final long START_MILLIS = 1_000;
     /** The maximum number of servers in one process that get a metrics bean. */
     private static final int SERVERS_MAX = 1_000;
@@ -69,9 +69,9 @@ final class JmxBeans implements MetricsExporter {
         try {
             while (!closed) {
                 if (!server.commands().isEmpty()) {
-                    look();
+                    refresh();
                 }
-                wait(registered.isEmpty() ? START_MILLIS : LOOK_MILLIS);
+                wait(registered.isEmpty() ? START_MILLIS : REFRESH_MILLIS);
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -79,7 +79,7 @@ final class JmxBeans implements MetricsExporter {
     }
 
     /** Registers new beans and unregisters obsolete ones. */
-    synchronized void look() {
+    synchronized void refresh() {
         if (tree == null || closed) {
             return;
         }

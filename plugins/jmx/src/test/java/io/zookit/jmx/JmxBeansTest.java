@@ -24,7 +24,7 @@ class JmxBeansTest extends MetricsExporterContract {
     @Override
     protected String exported(MetricsExporter exporter) throws Exception {
         JmxBeans beans = (JmxBeans) exporter;
-        beans.look();
+        beans.refresh();
         ObjectName name = beans.metricsName();
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         String[] attributes = Arrays.stream(server.getMBeanInfo(name).getAttributes())

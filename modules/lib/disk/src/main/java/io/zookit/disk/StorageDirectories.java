@@ -146,7 +146,7 @@ public final class StorageDirectories implements AutoCloseable {
     private long usableBytes(Path directory) {
         try {
             return disk.usableBytes(directory);
-        } catch (IOException untold) {
+        } catch (IOException unknown) {
             // Unknown free space is no reason to stop the server. If the disk has failed, the next write will report
             // it.
             return Long.MAX_VALUE;

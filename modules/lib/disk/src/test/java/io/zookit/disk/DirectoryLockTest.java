@@ -101,9 +101,9 @@ class DirectoryLockTest {
 
     private static String inAnotherProcess(Path data) throws IOException, InterruptedException {
         Process process = start(data, "try");
-        String said = process.inputReader(StandardCharsets.UTF_8).readLine();
+        String firstLine = process.inputReader(StandardCharsets.UTF_8).readLine();
         assertEquals(0, process.waitFor());
-        return said;
+        return firstLine;
     }
 
     private static Process start(Path data, String how) throws IOException {

@@ -64,8 +64,8 @@ final class CopiedData {
         }
         Set<InetAddress> others = addresses(there);
         if (configured.members().values().stream().anyMatch(this::staysWhereItIs)) {
-            boolean tellsWhere = !listensEverywhere && addresses.stream().noneMatch(InetAddress::isAnyLocalAddress);
-            return tellsWhere && !others.isEmpty() && others.stream().noneMatch(hosts::isHere);
+            boolean identifiesHost = !listensEverywhere && addresses.stream().noneMatch(InetAddress::isAnyLocalAddress);
+            return identifiesHost && !others.isEmpty() && others.stream().noneMatch(hosts::isHere);
         }
         others.retainAll(addresses);
         return others.isEmpty();

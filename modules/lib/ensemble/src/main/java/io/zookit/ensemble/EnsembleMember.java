@@ -41,7 +41,7 @@ public final class EnsembleMember implements EnsembleConsensus {
             EnsembleReplica replica,
             StorageBridge bridge,
             StateTransfer transfer,
-            EffectDispatcher carrier,
+            EffectDispatcher dispatcher,
             ActiveMembers members,
             LatencyRecorder times) {}
 
@@ -72,7 +72,7 @@ public final class EnsembleMember implements EnsembleConsensus {
         Running started = assemble(replica);
         running = started;
         parts.loop().execute(() -> {
-            started.carrier().begin(started.node());
+            started.dispatcher().begin(started.node());
             started.node().start(parts.clock().monotonicMillis());
         });
     }
@@ -80,7 +80,7 @@ public final class EnsembleMember implements EnsembleConsensus {
     private Running assemble(EnsembleReplica replica) {
         StoredHistory history = new StoredHistory(replica.storage());
         history.finishInstallation();
-        StorageBridge bridge = new StorageBridge(replica, history, parts.loop(), this::tell);
+        StorageBridge bridge = new StorageBridge(replica, history, parts.loop(), this::dispatch);
         StateTransfer transfer = new StateTransfer(replica, history, bridge, parts.links());
         StoredMembership stored = new StoredMembership(replica.storage());
         StoredMembership.Recovered recovered = recover(stored, history);
@@ -91,21 +91,21 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
         StoredMembership.compare(settings.configured(), counts);
         ActiveMembers members = new ActiveMembers(settings, replica, bridge, stored, parts.listener(), counts);
-        EffectDispatcher carrier =
+        EffectDispatcher dispatcher =
                 new EffectDispatcher(replica, parts.links(), bridge, transfer, standing, members, parts.missingData());
         ZabNode node = new ZabNode(
                 settings.zab(),
                 counts,
                 history.read(emptyVote()),
                 parts.random().nextLong(),
-                carrier);
+                dispatcher);
         if (recovered.undecided() != null) {
             node.recoveredMembership(recovered.undecided());
         }
         standing.update(node);
         members.begin();
         LatencyRecorder times = new LatencyRecorder(replica, parts.clock().monotonicMillis());
-        return new Running(node, replica, bridge, transfer, carrier, members, times);
+        return new Running(node, replica, bridge, transfer, dispatcher, members, times);
     }
 
     private StoredMembership.Recovered recover(StoredMembership stored, StoredHistory history) {
@@ -125,7 +125,7 @@ public final class EnsembleMember implements EnsembleConsensus {
     // ---- link events and time; called on the event loop
 
     /** Passes an event to the node. Ignored before the member has started. */
-    public void tell(Consumer<ZabNode> event) {
+    public void dispatch(Consumer<ZabNode> event) {
         Running now = running;
         if (now != null) {
             event.accept(now.node());
@@ -172,7 +172,7 @@ public final class EnsembleMember implements EnsembleConsensus {
     /** Advances the time. Call before the other events of a cycle. */
     public void tick(long nowMillis) {
         roundMillis = nowMillis;
-        tell(node -> node.tick(nowMillis));
+        dispatch(node -> node.tick(nowMillis));
     }
 
     /** Ends an event loop cycle, after all its events have been handled. */
@@ -181,7 +181,7 @@ public final class EnsembleMember implements EnsembleConsensus {
         if (now != null) {
             now.bridge().proceed();
             standing.update(now.node());
-            now.times().look(now.node(), roundMillis);
+            now.times().checkPhase(now.node(), roundMillis);
         }
     }
 
@@ -211,7 +211,7 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /** Queues an event for the node on the event loop. */
     public void submit(Consumer<ZabNode> event) {
-        parts.loop().execute(() -> tell(event));
+        parts.loop().execute(() -> dispatch(event));
     }
 
     /** Stops the replica because the event loop has died from an unexpected exception. */
@@ -236,7 +236,7 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /** Like {@link #submit}, for a call that the replica makes during one of its own cycles. */
     private void request(Consumer<ZabNode> event) {
-        parts.requests().execute(() -> tell(event));
+        parts.requests().execute(() -> dispatch(event));
     }
 
     @Override
@@ -311,10 +311,10 @@ public final class EnsembleMember implements EnsembleConsensus {
     }
 
     @Override
-    public void facts(Consumer<EnsembleFacts> taker) {
+    public void facts(Consumer<EnsembleFacts> consumer) {
         submit(node -> {
             LearnerCounts counts = node.learnerCounts();
-            taker.accept(new EnsembleFacts(
+            consumer.accept(new EnsembleFacts(
                     node.membership().voters().size(),
                     node.leader(),
                     counts.learners(),
@@ -350,7 +350,7 @@ public final class EnsembleMember implements EnsembleConsensus {
     @Override
     public String mode() {
         Running now = running;
-        return now == null ? "looking" : now.carrier().mode();
+        return now == null ? "looking" : now.dispatcher().mode();
     }
 
     /** Does nothing; the member stops when its event loop does. */

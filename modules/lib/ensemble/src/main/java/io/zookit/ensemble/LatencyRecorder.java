@@ -30,7 +30,7 @@ final class LatencyRecorder {
     }
 
     /** Records the duration of a phase if the node has left it. */
-    void look(ZabNode node, long nowMillis) {
+    void checkPhase(ZabNode node, long nowMillis) {
         Phase next = node.phase();
         if (next == phase) {
             return;

@@ -12,7 +12,7 @@ public interface TransferLink {
     void send(Outgoing source);
 
     /** Sets the consumer of the stream that follows the SNAP packet just received. */
-    void receive(Incoming taker);
+    void receive(Incoming streamConsumer);
 
     /** Signals that the consumer is ready to finish; {@link Incoming#end} follows. Thread-safe. */
     void proceed();

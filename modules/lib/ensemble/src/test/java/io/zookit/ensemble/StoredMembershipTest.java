@@ -93,7 +93,7 @@ class StoredMembershipTest {
 
     /** Reason: what stays of the log behind the newest snapshot may be many times as long as what a start replays. */
     @Test
-    void theLogBeforeASnapshotIsLookedThroughOnce() {
+    void logBeforeSnapshotIsScannedOnce() {
         snapshot(Zxid.of(1, 3));
         stored.recover(CONFIGURED, Zxid.of(1, 3));
         assertEquals(NEXT.withVersion(Zxid.of(1, 2)), stored.newest(CONFIGURED));

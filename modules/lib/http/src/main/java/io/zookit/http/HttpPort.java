@@ -104,7 +104,7 @@ final class HttpPort implements AutoCloseable {
         } catch (IOException | RuntimeException | OutOfMemoryError failure) {
             // Typically the process is out of file descriptors or threads, which can be temporary.
             if (listener.isOpen()) {
-                failures.tellOfPort(address, String.valueOf(failure.getMessage()));
+                failures.reportPortFailure(address, String.valueOf(failure.getMessage()));
                 LockSupport.parkNanos(this, RETRY_NANOS);
             }
         }
@@ -129,7 +129,7 @@ final class HttpPort implements AutoCloseable {
         try {
             listener.close();
         } catch (IOException failure) {
-            failures.tellOfPort(address, "the port cannot be closed: " + failure.getMessage());
+            failures.reportPortFailure(address, "the port cannot be closed: " + failure.getMessage());
         }
         acceptor.interrupt();
         boolean interrupted = false;

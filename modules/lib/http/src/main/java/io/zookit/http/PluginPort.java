@@ -154,9 +154,9 @@ public final class PluginPort implements AutoCloseable {
                 log.warn("Cannot serve {}: {}", offer.what(), reason);
                 return true;
             }
-            tell(offer, reason);
+            logNotOpen(offer, reason);
         } catch (IOException taken) {
-            tell(
+            logNotOpen(
                     offer,
                     place.host() + ":" + place.port() + " cannot be opened (" + taken.getMessage() + "); "
                             + offer.remedy());
@@ -165,7 +165,7 @@ public final class PluginPort implements AutoCloseable {
     }
 
     /** Logs why the port is not open, unless the reason is unchanged. */
-    private void tell(Offer offer, String reason) {
+    private void logNotOpen(Offer offer, String reason) {
         if (!reason.equals(obstacle)) {
             obstacle = reason;
             log.warn("Cannot serve {}; retrying: {}", offer.what(), reason);

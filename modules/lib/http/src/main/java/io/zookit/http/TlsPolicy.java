@@ -82,7 +82,7 @@ final class TlsPolicy {
     void handshakeEnded(InetSocketAddress client, @Nullable Throwable failure) {
         handshakes.decrementAndGet();
         if (failure instanceof SSLException refused) {
-            failures.tell(client, reasons.apply(refused));
+            failures.report(client, reasons.apply(refused));
         }
         if (failure != null) {
             failed.increment();

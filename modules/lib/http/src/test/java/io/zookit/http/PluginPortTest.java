@@ -43,7 +43,7 @@ class PluginPortTest {
 
     private void awaitTries(int count) {
         // Each try asks for the threads of the port first.
-        while (context.asked("http") < count) {
+        while (context.threadRequests("http") < count) {
             Thread.onSpinWait();
         }
     }

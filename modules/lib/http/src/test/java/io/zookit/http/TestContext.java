@@ -20,7 +20,7 @@ final class TestContext implements PluginContext {
     private final TlsSettings tls;
     private final Map<String, String> given = new HashMap<>();
     private final Map<String, DoubleSupplier> measured = new HashMap<>();
-    private final Map<String, AtomicInteger> asked = new ConcurrentHashMap<>();
+    private final Map<String, AtomicInteger> threadRequests = new ConcurrentHashMap<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
     /**
@@ -40,8 +40,8 @@ final class TestContext implements PluginContext {
     }
 
     /** How often the plugin has asked for threads of a role. */
-    int asked(String role) {
-        return asked.getOrDefault(role, new AtomicInteger()).get();
+    int threadRequests(String role) {
+        return threadRequests.getOrDefault(role, new AtomicInteger()).get();
     }
 
     List<Thread> threads() {
@@ -65,7 +65,7 @@ final class TestContext implements PluginContext {
 
     @Override
     public ThreadFactory threads(String role) {
-        asked.computeIfAbsent(role, first -> new AtomicInteger()).incrementAndGet();
+        threadRequests.computeIfAbsent(role, first -> new AtomicInteger()).incrementAndGet();
         return work -> {
             Thread thread = new Thread(work);
             threads.add(thread);

@@ -82,7 +82,7 @@ class TlsPortTest {
         return port;
     }
 
-    private static String ask(Socket connected) throws IOException {
+    private static String sendRequest(Socket connected) throws IOException {
         try (Socket socket = connected) {
             socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -91,7 +91,7 @@ class TlsPortTest {
 
     private static String plain(PluginPort port) throws IOException {
         InetSocketAddress address = addressOf(port);
-        return ask(new Socket(address.getAddress(), address.getPort()));
+        return sendRequest(new Socket(address.getAddress(), address.getPort()));
     }
 
     private static InetSocketAddress addressOf(PluginPort port) {
@@ -106,7 +106,7 @@ class TlsPortTest {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, new TrustManager[] {authority.toTrustManager()}, null);
         InetSocketAddress address = addressOf(port);
-        return ask(context.getSocketFactory().createSocket(address.getAddress(), address.getPort()));
+        return sendRequest(context.getSocketFactory().createSocket(address.getAddress(), address.getPort()));
     }
 
     @Test

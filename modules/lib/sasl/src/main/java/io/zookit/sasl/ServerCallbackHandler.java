@@ -15,7 +15,7 @@ import javax.security.sasl.RealmCallback;
  */
 final class ServerCallbackHandler implements CallbackHandler {
     private final Map<String, String> users;
-    private String asked = "";
+    private String requestedUser = "";
     private String proved = "";
 
     ServerCallbackHandler(Map<String, String> users) {
@@ -26,8 +26,8 @@ final class ServerCallbackHandler implements CallbackHandler {
     public void handle(Callback[] callbacks) {
         for (Callback callback : callbacks) {
             if (callback instanceof NameCallback name) {
-                asked = String.valueOf(name.getDefaultName());
-                name.setName(asked);
+                requestedUser = String.valueOf(name.getDefaultName());
+                name.setName(requestedUser);
             } else if (callback instanceof RealmCallback realm) {
                 realm.setText(realm.getDefaultText());
             } else if (callback instanceof AuthorizeCallback authorize) {
@@ -42,7 +42,7 @@ final class ServerCallbackHandler implements CallbackHandler {
             if (callback instanceof PasswordCallback password) {
                 // A random password makes an unknown user fail at the same step and with the same message as a wrong
                 // password.
-                String known = users.getOrDefault(asked, UUID.randomUUID().toString());
+                String known = users.getOrDefault(requestedUser, UUID.randomUUID().toString());
                 password.setPassword(known.toCharArray());
             }
         }

@@ -31,7 +31,7 @@ class SnapshotStreamTest {
     private static final int LAST_ZXID_BYTES = Long.BYTES + SEAL_BYTES;
 
     /** Writes down what it gets. */
-    private static final class Told implements SnapshotSink {
+    private static final class RecordingSink implements SnapshotSink {
         private final List<String> lines = new ArrayList<>();
 
         @Override
@@ -79,16 +79,16 @@ class SnapshotStreamTest {
     }
 
     private static List<String> read(byte[] bytes, long zxid) throws IOException {
-        Told told = new Told();
+        RecordingSink sink = new RecordingSink();
         SnapshotInput in = new SnapshotInput(new ByteArrayInputStream(bytes));
-        new SnapshotReader(in, zxid, told).read();
+        new SnapshotReader(in, zxid, sink).read();
         assertEquals(bytes.length, in.offset());
-        return told.lines;
+        return sink.lines;
     }
 
     @Test
     void snapshotRoundTrips() throws IOException {
-        Told before = new Told();
+        RecordingSink before = new RecordingSink();
         content(before);
         assertEquals(before.lines, read(written(), ZXID));
         List<String> withoutDigest = new ArrayList<>(before.lines);
@@ -189,7 +189,7 @@ class SnapshotStreamTest {
         };
         SnapshotInput in = new SnapshotInput(
                 new SequenceInputStream(new ByteArrayInputStream(start.array(), 0, start.position()), zeros), 1 << 20);
-        assertThrows(SnapshotFormatException.class, new SnapshotReader(in, SnapshotReader.UNNAMED, new Told())::read);
+        assertThrows(SnapshotFormatException.class, new SnapshotReader(in, SnapshotReader.UNNAMED, new RecordingSink())::read);
         assertTrue(in.offset() < 1 << 20, () -> "offset " + in.offset());
     }
 

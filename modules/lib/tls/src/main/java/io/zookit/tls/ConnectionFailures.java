@@ -25,9 +25,9 @@ public final class ConnectionFailures {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private final LongSupplier clockNanos;
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> loggedReasons = new HashSet<>();
     private long firstNanos;
-    private long untold;
+    private long suppressed;
 
     /**
      * Creates a failure log.
@@ -45,8 +45,8 @@ public final class ConnectionFailures {
      * @param reason the cause, as a clause
      * @return whether a warning was logged
      */
-    public boolean tell(SocketAddress other, String reason) {
-        return tell("TLS", other, reason);
+    public boolean report(SocketAddress other, String reason) {
+        return report("TLS", other, reason);
     }
 
     /**
@@ -54,8 +54,8 @@ public final class ConnectionFailures {
      *
      * @param what the name of the protocol
      */
-    public boolean tell(String what, SocketAddress other, String reason) {
-        return tellOf("No " + what + " with " + other, reason);
+    public boolean report(String what, SocketAddress other, String reason) {
+        return logRateLimited("No " + what + " with " + other, reason);
     }
 
     /**
@@ -65,8 +65,8 @@ public final class ConnectionFailures {
      * @param reason the cause, as a clause
      * @return whether a warning was logged
      */
-    public boolean tellOfPort(SocketAddress port, String reason) {
-        return tellOf("Cannot accept connections at " + port, reason);
+    public boolean reportPortFailure(SocketAddress port, String reason) {
+        return logRateLimited("Cannot accept connections at " + port, reason);
     }
 
     /** Makes text from a peer, such as a name in its certificate, safe for the log: one line of limited length. */
@@ -75,24 +75,24 @@ public final class ConnectionFailures {
         return UNPRINTABLE.matcher(kept).replaceAll("?");
     }
 
-    private synchronized boolean tellOf(String what, String text) {
+    private synchronized boolean logRateLimited(String what, String text) {
         String reason = oneLine(text);
         long now = clockNanos.getAsLong();
         if (now - firstNanos >= PAUSE_NANOS) {
-            told.clear();
+            loggedReasons.clear();
         }
-        if (told.size() >= REASONS_MAX || told.contains(reason)) {
-            untold++;
+        if (loggedReasons.size() >= REASONS_MAX || loggedReasons.contains(reason)) {
+            suppressed++;
             LOG.debug("{}: {}", what, reason);
             return false;
         }
-        String more = untold == 0 ? "" : " (" + untold + " more connection failures since the previous warning)";
+        String more = suppressed == 0 ? "" : " (" + suppressed + " more connection failures since the previous warning)";
         LOG.warn("{}: {}{}", what, reason, more);
-        if (told.isEmpty()) {
+        if (loggedReasons.isEmpty()) {
             firstNanos = now;
         }
-        told.add(reason);
-        untold = 0;
+        loggedReasons.add(reason);
+        suppressed = 0;
         return true;
     }
 }

@@ -105,9 +105,9 @@ public final class PeerTls {
         files.refresh();
     }
 
-    /** Logs a warning if the certificate expires soon; see {@link ServerTls#tellOfEnd}. */
-    public void tellOfEnd() {
-        files.tellOfEnd();
+    /** Logs a warning if the certificate expires soon; see {@link ServerTls#warnIfExpiring}. */
+    public void warnIfExpiring() {
+        files.warnIfExpiring();
     }
 
     /**

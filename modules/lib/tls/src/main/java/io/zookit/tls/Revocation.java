@@ -50,7 +50,7 @@ record Revocation(boolean lists, boolean online) {
      */
     static Revocation read(Settings settings, String prefix, boolean hasAuthorities) {
         Revocation revocation = new Revocation(settings.flag(LISTS), settings.flag(ONLINE));
-        if (revocation.isAsked() && !hasAuthorities) {
+        if (revocation.isEnabled() && !hasAuthorities) {
             throw settings.invalid(
                     revocation.lists ? LISTS : ONLINE,
                     "requires CA certificates. Set " + prefix + "trustStore.location=<file>");
@@ -58,15 +58,15 @@ record Revocation(boolean lists, boolean online) {
         return revocation;
     }
 
-    boolean isAsked() {
+    boolean isEnabled() {
         return lists || online;
     }
 
     /** Creates trust managers that validate peer certificates with these checks. */
     TrustManager[] trustManagers(KeyStore authorities) throws GeneralSecurityException {
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(authorities, new X509CertSelector());
-        parameters.setRevocationEnabled(isAsked());
-        if (isAsked()) {
+        parameters.setRevocationEnabled(isEnabled());
+        if (isEnabled()) {
             CertPathValidator validator = CertPathValidator.getInstance("PKIX");
             PKIXRevocationChecker checker = (PKIXRevocationChecker) validator.getRevocationChecker();
             checker.setOptions(options());

@@ -57,7 +57,7 @@ public final class ServerTls {
      */
     private byte[] doubted = {};
 
-    private boolean told;
+    private boolean reloadFailureLogged;
 
     private ServerTls(
             Files files, TlsRules rules, Optional<Function<InetAddress, String>> reverseDns, ServerClock clock)
@@ -177,7 +177,7 @@ public final class ServerTls {
                     rules,
                     rules.clientNames() && settings.flag(REVERSE_DNS) ? Optional.of(names) : Optional.empty(),
                     clock);
-            tls.tellAtStart(prefix, authorities.isPresent());
+            tls.logAtStartup(prefix, authorities.isPresent());
             return tls;
         } catch (StoreException unusable) {
             SettingException refusal = settings.invalid(unusable.setting(), unusable.text());
@@ -198,7 +198,7 @@ public final class ServerTls {
         }
     }
 
-    private void tellAtStart(String prefix, boolean hasAuthorities) {
+    private void logAtStartup(String prefix, boolean hasAuthorities) {
         LOG.info(
                 "TLS with {}; protocols: {}, client certificates: {}",
                 current.text(),
@@ -211,14 +211,14 @@ public final class ServerTls {
                     prefix,
                     prefix);
         }
-        tellOfEnd();
+        warnIfExpiring();
     }
 
     /**
      * Logs a warning if the certificate expires soon. Call periodically, unless {@link #refresh}, which includes this
      * check, is called periodically.
      */
-    public synchronized void tellOfEnd() {
+    public synchronized void warnIfExpiring() {
         current.certificate().flatMap(own -> expiry.at(clock.wallMillis(), own)).ifPresent(LOG::warn);
     }
 
@@ -233,9 +233,9 @@ public final class ServerTls {
     }
 
     /** Returns whether a handshake may block on remote servers, for a revocation check or a reverse DNS lookup. */
-    public boolean asksElsewhere() {
+    public boolean mayBlockOnRemoteServers() {
         return reverseDns.isPresent()
-                || (files.isPresent() && files.get().revocation().isAsked());
+                || (files.isPresent() && files.get().revocation().isEnabled());
     }
 
     /**
@@ -272,7 +272,7 @@ public final class ServerTls {
         if (files.isPresent()) {
             refresh(files.get());
         }
-        tellOfEnd();
+        warnIfExpiring();
     }
 
     private void refresh(Files from) {
@@ -285,7 +285,7 @@ public final class ServerTls {
                 seen = digest;
             }
             doubted = seen;
-            told = false;
+            reloadFailureLogged = false;
         } catch (StoreException unusable) {
             keepOld(digest, unusable);
         }
@@ -304,11 +304,11 @@ public final class ServerTls {
 
     private void keepOld(byte[] digest, StoreException unusable) {
         boolean again = Arrays.equals(digest, doubted);
-        if (again && !told) {
-            told = true;
+        if (again && !reloadFailureLogged) {
+            reloadFailureLogged = true;
             LOG.error("Cannot load the changed TLS files; still using {}: {}", current.text(), unusable.text());
         } else if (!again) {
-            told = false;
+            reloadFailureLogged = false;
         }
         doubted = digest;
     }

@@ -136,16 +136,16 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     }
 
     private static List<String> suites(Settings settings, String prefix, List<String> protocols, Set<String> known) {
-        List<String> asked = words(settings, CIPHER_SUITES);
-        if (asked.isEmpty()) {
+        List<String> configured = words(settings, CIPHER_SUITES);
+        if (configured.isEmpty()) {
             return DEFAULT_SUITES.stream().filter(known::contains).toList();
         }
-        List<String> unknown = new ArrayList<>(asked);
+        List<String> unknown = new ArrayList<>(configured);
         unknown.removeAll(known);
         if (!unknown.isEmpty()) {
             throw settings.invalid(CIPHER_SUITES, "this Java runtime does not support " + String.join(", ", unknown));
         }
-        boolean some = asked.stream().anyMatch(suite -> protocols.stream()
+        boolean some = configured.stream().anyMatch(suite -> protocols.stream()
                 .anyMatch(protocol -> protocol.equals(NEWEST) != suite.contains(BEFORE_NEWEST)));
         if (!some) {
             throw settings.invalid(
@@ -154,7 +154,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                             + ", so no client could connect. Add a matching cipher suite, or change " + prefix
                             + "enabledProtocols");
         }
-        return asked;
+        return configured;
     }
 
     private static List<String> words(Settings settings, String name) {

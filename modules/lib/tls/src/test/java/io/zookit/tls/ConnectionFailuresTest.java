@@ -19,23 +19,23 @@ class ConnectionFailuresTest {
 
     @Test
     void repeatedFailureIsLoggedOncePerInterval() {
-        assertTrue(failures.tell(PEER, "one"));
-        assertFalse(failures.tell(PEER, "one"));
-        assertTrue(failures.tell(PEER, "other"));
+        assertTrue(failures.report(PEER, "one"));
+        assertFalse(failures.report(PEER, "one"));
+        assertTrue(failures.report(PEER, "other"));
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-        assertTrue(failures.tell(PEER, "one"));
-        assertFalse(failures.tell(PEER, "one"));
+        assertTrue(failures.report(PEER, "one"));
+        assertFalse(failures.report(PEER, "one"));
     }
 
     /** With too many open files the same port fails ten times a second, between connections that it takes. */
     @Test
     void acceptFailureIsLoggedOnceAMinute() {
-        int told = 0;
+        int logged = 0;
         for (int i = 0; i < 1800; i++) {
-            told += failures.tellOfPort(PEER, "Too many open files") ? 1 : 0;
+            logged += failures.reportPortFailure(PEER, "Too many open files") ? 1 : 0;
             nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(100));
         }
-        assertEquals(3, told);
+        assertEquals(3, logged);
     }
 
     @Test
@@ -43,7 +43,7 @@ class ConnectionFailuresTest {
         assertEquals(
                 8,
                 IntStream.range(0, 1000)
-                        .filter(i -> failures.tell(PEER, "reason " + i))
+                        .filter(i -> failures.report(PEER, "reason " + i))
                         .count());
     }
 }

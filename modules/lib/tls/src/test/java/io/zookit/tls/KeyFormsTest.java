@@ -189,8 +189,8 @@ class KeyFormsTest {
         String end = "\n-----END CERTIFICATE-----\n";
         String key = server.getPrivateKeyPEM();
         String broken = file("broken.pem", key, begin + "AA==AAAA" + end);
-        String said = refusal("keyStore.location", broken);
-        assertTrue(said.contains("a certificate in " + broken + " is corrupt or not supported (no base64: "), said);
+        String message = refusal("keyStore.location", broken);
+        assertTrue(message.contains("a certificate in " + broken + " is corrupt or not supported (no base64: "), message);
         String open = file("open.pem", key, begin + "AA==\n" + begin + "AAAA" + end);
         assertEquals(
                 "ssl.keyStore.location: a certificate in " + open
@@ -227,8 +227,8 @@ class KeyFormsTest {
                     refusal("keyStore.location", keys, "trustStore.location", trusted));
         }
         String begun = file("begun.pem", authority.getCertificatePEM(), withoutFirst);
-        String said = refusal("keyStore.location", keys, "trustStore.location", begun);
-        assertTrue(said.contains(begun + " is corrupt or not supported (its line " + first + " is missing)"), said);
+        String message = refusal("keyStore.location", keys, "trustStore.location", begun);
+        assertTrue(message.contains(begun + " is corrupt or not supported (its line " + first + " is missing)"), message);
         String chain = file("chain.pem", server.getPrivateKeyPEM(), server.getCertificatePEM(), withoutLast);
         assertTrue(refusal("keyStore.location", chain)
                 .contains("a certificate in " + chain + " is corrupt or not supported"));
@@ -243,9 +243,9 @@ class KeyFormsTest {
     void aPrivateKeyWithoutItsLastLineIsNoMissingKey() throws Exception {
         String key = server.getPrivateKeyPEM().replace("-----END PRIVATE KEY-----", "");
         String keys = file("cut.pem", server.getCertificatePathPEM(), key);
-        String said = refusal("keyStore.location", keys);
+        String message = refusal("keyStore.location", keys);
         assertTrue(
-                said.contains("the private key of " + keys + " is corrupt (its line -----END PRIVATE KEY-----"), said);
+                message.contains("the private key of " + keys + " is corrupt (its line -----END PRIVATE KEY-----"), message);
     }
 
     /** As {@code openssl x509 -trustout} writes it: the certificate, and after it what it is trusted for. */

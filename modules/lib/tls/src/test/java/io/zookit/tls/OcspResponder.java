@@ -116,9 +116,9 @@ final class OcspResponder implements AutoCloseable {
     private byte[] response(OCSPReq request) throws IOException, OCSPException, OperatorCreationException {
         X500Name name = new X509CertificateHolder(encoded()).getSubject();
         BasicOCSPRespBuilder answers = new BasicOCSPRespBuilder(new RespID(name));
-        for (Req asked : request.getRequestList()) {
-            boolean gone = revoked.contains(asked.getCertID().getSerialNumber());
-            answers.addResponse(asked.getCertID(), gone ? new RevokedStatus(since, 0) : CertificateStatus.GOOD);
+        for (Req single : request.getRequestList()) {
+            boolean gone = revoked.contains(single.getCertID().getSerialNumber());
+            answers.addResponse(single.getCertID(), gone ? new RevokedStatus(since, 0) : CertificateStatus.GOOD);
         }
         return new OCSPRespBuilder()
                 .build(

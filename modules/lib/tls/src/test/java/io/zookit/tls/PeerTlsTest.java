@@ -78,10 +78,10 @@ class PeerTlsTest {
             Thread thread = new Thread(answered);
             thread.start();
             String failure = "";
-            String heard = "";
+            String received = "";
             try {
                 SSLSocket secure = dialer.dialed(out, List.of(dialed));
-                heard = new String(secure.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+                received = new String(secure.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             } catch (IOException refused) {
                 failure = " | dialer: " + HandshakeFailure.reason(refused, "server 2", PeerTls.PREFIX);
             }
@@ -91,7 +91,7 @@ class PeerTlsTest {
             } catch (ExecutionException refused) {
                 failure += " | listener: " + HandshakeFailure.reason(refused.getCause(), "it", PeerTls.PREFIX);
             }
-            return heard + failure;
+            return received + failure;
         }
     }
 
@@ -197,10 +197,10 @@ class PeerTlsTest {
     @Test
     void errorsNameTheQuorumKeys() throws Exception {
         Map<String, String> none = Map.of();
-        String said = String.valueOf(assertThrows(
+        String message = String.valueOf(assertThrows(
                         SettingException.class,
                         () -> PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), none), ServerClock.system()))
                 .getMessage());
-        assertTrue(said.contains("Set ssl.quorum.keyStore.location=<file"), said);
+        assertTrue(message.contains("Set ssl.quorum.keyStore.location=<file"), message);
     }
 }

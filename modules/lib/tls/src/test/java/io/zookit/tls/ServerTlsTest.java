@@ -64,8 +64,8 @@ class ServerTlsTest {
     }
 
     private void assertRefused(String reason, @Nullable X509Bundle client, ServerTls tls) {
-        String said = refusal(client, tls);
-        assertTrue(said.startsWith(reason), said);
+        String message = refusal(client, tls);
+        assertTrue(message.startsWith(reason), message);
     }
 
     private String refusal(@Nullable X509Bundle client, ServerTls tls) {
@@ -133,7 +133,7 @@ class ServerTlsTest {
                 .buildIssuedBy(KeyFiles.authority("authority"));
         ServerTls tls = open("clientHostnameVerification", "true", "allowReverseDnsLookup", "true");
 
-        assertTrue(tls.asksElsewhere());
+        assertTrue(tls.mayBlockOnRemoteServers());
         assertEquals(1, certificatesOf(named, tls));
         assertEquals(1, certificatesOf(numbered, tls));
         assertRefused("the client's certificate is for db.example, and not for 127.0.0.1", other, tls);
@@ -156,7 +156,7 @@ class ServerTlsTest {
                 .buildIssuedBy(authority);
         lists.revoke(bad, Instant.now());
         ServerTls tls = open("crl", "true");
-        assertTrue(tls.asksElsewhere());
+        assertTrue(tls.mayBlockOnRemoteServers());
         assertEquals(1, certificatesOf(good, tls));
         assertEquals("the client's certificate was revoked", refusal(bad, tls));
         assertEquals(1, certificatesOf(bad, open()));
@@ -203,7 +203,7 @@ class ServerTlsTest {
         X509Bundle next = KeyFiles.issued("next", authority);
         Path files = directory.resolve("tls");
         Files.writeString(files.resolve("tls.crt"), next.getCertificatePathPEM());
-        for (int look = 0; look < 3; look++) {
+        for (int attempt = 0; attempt < 3; attempt++) {
             tls.refresh();
             assertEquals("CN=first", nameShownBy(tls));
         }
@@ -216,7 +216,7 @@ class ServerTlsTest {
             String whole = Files.readString(file);
             // The end of a text in its midst.
             Files.writeString(file, whole.replaceFirst("-----\n", "-----\nAA==\n"));
-            for (int look = 0; look < 3; look++) {
+            for (int attempt = 0; attempt < 3; attempt++) {
                 tls.refresh();
                 assertEquals("CN=next", nameShownBy(tls));
             }

@@ -111,19 +111,19 @@ public final class JuteWriter {
     }
 
     /** Passes the whole output to a consumer, in order. */
-    public void takeParts(Parts taker) {
+    public void takeParts(Parts consumer) {
         int from = 0;
         if (shared != null) {
             for (Shared each : shared) {
                 if (each.position() > from) {
-                    taker.take(bytes, from, each.position() - from, false);
+                    consumer.take(bytes, from, each.position() - from, false);
                 }
-                taker.take(each.source(), each.offset(), each.length(), true);
+                consumer.take(each.source(), each.offset(), each.length(), true);
                 from = each.position();
             }
         }
         if (size > from) {
-            taker.take(bytes, from, size - from, false);
+            consumer.take(bytes, from, size - from, false);
         }
     }
 

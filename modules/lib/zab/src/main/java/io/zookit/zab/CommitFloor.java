@@ -27,7 +27,7 @@ final class CommitFloor {
     private static final int OUTRANKED_MAX = 3;
 
     /** The minimum interval between reports of a conflict. */
-    private static final int SAY_AGAIN_MILLIS = 60_000;
+    private static final int REPORT_INTERVAL_MILLIS = 60_000;
 
     /**
      * How long to wait before reporting a conflict with a voter whose history has no client writes. That voter is
@@ -40,7 +40,7 @@ final class CommitFloor {
     private long savedZxid;
     private long savedOrigin;
     private long saveMillis = Long.MIN_VALUE;
-    private long sayMillis = Long.MIN_VALUE;
+    private long nextReportMillis = Long.MIN_VALUE;
     private long discardDueMillis = Long.MAX_VALUE;
     private int outranked;
 
@@ -119,7 +119,7 @@ final class CommitFloor {
         if (lastZxid >= zxid) {
             return false;
         }
-        say(
+        reportConflict(
                 leader,
                 "server " + leader
                         + " is the leader but lacks committed transactions: its log ends at "
@@ -133,7 +133,7 @@ final class CommitFloor {
      */
     void meetsEpoch(long leader, long epoch) {
         if (Zxid.epoch(zxid) > epoch && ++outranked >= OUTRANKED_MAX) {
-            say(
+            reportConflict(
                     leader,
                     "server " + leader + " leads epoch " + epoch
                             + ", and this server has a later transaction that is committed, " + Zxid.text(zxid));
@@ -142,14 +142,14 @@ final class CommitFloor {
 
     /** Reports a conflict with a leader whose zxids are above the floor but whose history contains no client writes. */
     void meetsEmpty(long leader) {
-        say(leader, "server " + leader + " is the leader but has no data, while this server has committed data");
+        reportConflict(leader, "server " + leader + " is the leader but has no data, while this server has committed data");
     }
 
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */
     void isKept() {
         outranked = 0;
         discardDueMillis = Long.MAX_VALUE;
-        sayMillis = Long.MIN_VALUE;
+        nextReportMillis = Long.MIN_VALUE;
     }
 
     /** Reports a conflict with a voter whose committed history has a different origin. */
@@ -160,15 +160,15 @@ final class CommitFloor {
                 return;
             }
         }
-        say(
+        reportConflict(
                 serverId,
                 "server " + serverId
                         + " has data from another history of transactions, unrelated to this server's data");
     }
 
-    private void say(long serverId, String reason) {
-        if (core.nowMillis() >= sayMillis) {
-            sayMillis = core.nowMillis() + SAY_AGAIN_MILLIS;
+    private void reportConflict(long serverId, String reason) {
+        if (core.nowMillis() >= nextReportMillis) {
+            nextReportMillis = core.nowMillis() + REPORT_INTERVAL_MILLIS;
             core.effects.keepsHistory(serverId, reason);
         }
     }

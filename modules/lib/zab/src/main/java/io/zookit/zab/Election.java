@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Election {
     /** The maximum number of non-voters whose last notification is remembered. */
-    private static final int ASKED_MAX = 256;
+    private static final int NON_VOTERS_MAX = 256;
 
     /** The round number of a probe, lower than that of any real round. */
     static final long NO_ROUND = 0;
@@ -34,13 +34,13 @@ final class Election {
      */
     private static final String LEADER_SILENT = "#leaderSilent\n";
 
-    private record Asked(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
+    private record LastNotification(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
 
     private final Core core;
-    private final ElectionLinkMonitor reach = new ElectionLinkMonitor();
+    private final ElectionLinkMonitor linkMonitor = new ElectionLinkMonitor();
 
     /** The last notification from each non-voter. */
-    private final Map<Long, Asked> asked = new LinkedHashMap<>();
+    private final Map<Long, LastNotification> lastNotifications = new LinkedHashMap<>();
 
     /** Voters that are currently acting as observers. */
     private final SortedSet<Long> observing = new TreeSet<>();
@@ -93,39 +93,39 @@ final class Election {
     }
 
     boolean isLinked(long serverId) {
-        return reach.isLinked(serverId);
+        return linkMonitor.isLinked(serverId);
     }
 
     void linkUp(long serverId) {
-        reach.up(serverId, core.nowMillis());
+        linkMonitor.up(serverId, core.nowMillis());
     }
 
     void linkDown(long serverId) {
-        reach.down(serverId);
+        linkMonitor.down(serverId);
     }
 
     /**
      * Records a notification and what it implies about the sender's role. A sender without a candidate does not
      * consider itself a voter; a sender that votes for itself, follows or leads does.
      */
-    void heard(long serverId, ElectionNotification received) {
-        reach.heard(serverId, core.nowMillis());
-        boolean looks = received.state() == PeerState.LOOKING;
-        if (received.state() == PeerState.OBSERVING || (looks && received.leader() == Membership.NO_SERVER)) {
+    void recordNotification(long serverId, ElectionNotification received) {
+        linkMonitor.recordReceived(serverId, core.nowMillis());
+        boolean senderLooking = received.state() == PeerState.LOOKING;
+        if (received.state() == PeerState.OBSERVING || (senderLooking && received.leader() == Membership.NO_SERVER)) {
             observes(serverId, true);
-        } else if (received.leader() == serverId || !looks) {
+        } else if (received.leader() == serverId || !senderLooking) {
             observes(serverId, false);
         }
     }
 
     /** Records whether a voter's notification reports committed data and, if so, the origin of that data. */
-    void recordOrigin(long serverId, byte @Nullable [] told) {
+    void recordOrigin(long serverId, byte @Nullable [] configText) {
         firstWrites.remove(serverId);
-        if (!HistoryOrigin.isPresent(told)) {
+        if (!HistoryOrigin.isPresent(configText)) {
             origins.remove(serverId);
         } else if (core.isVoter(serverId)) {
-            origins.put(serverId, HistoryOrigin.in(told));
-            firstWrites.put(serverId, FirstWrite.in(told));
+            origins.put(serverId, HistoryOrigin.in(configText));
+            firstWrites.put(serverId, FirstWrite.in(configText));
         }
     }
 
@@ -181,16 +181,16 @@ final class Election {
         return core.membership().isObserver(serverId) && observing.contains(serverId);
     }
 
-    void tell(long serverId) {
-        tell(serverId, round, "");
+    void sendNotification(long serverId) {
+        sendNotification(serverId, round, "");
     }
 
-    private void tell(long serverId, long ofRound, String comment) {
+    private void sendNotification(long serverId, long ofRound, String comment) {
         String comments = core.role().suspectsLeader() ? comment + LEADER_SILENT : comment;
         byte[] text = comments.isEmpty()
                 ? config()
                 : (comments + new String(config(), StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
-        reach.told(serverId, core.nowMillis());
+        linkMonitor.recordSent(serverId, core.nowMillis());
         PeerState state = core.role().state();
         core.effects.sendVote(
                 serverId, new ElectionNotification(state, vote.leader(), vote.zxid(), ofRound, vote.peerEpoch(), text));
@@ -203,14 +203,14 @@ final class Election {
      */
     boolean mayRespond(long serverId, ElectionNotification vote) {
         long now = core.nowMillis();
-        Asked last = asked.remove(serverId);
-        Asked question = new Asked(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), now);
+        LastNotification last = lastNotifications.remove(serverId);
+        LastNotification latest = new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), now);
         boolean repeated = last != null
-                && last.equals(new Asked(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), last.millis()))
+                && last.equals(new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), last.millis()))
                 && now - last.millis() < core.settings.notificationMillisMin() / 2;
-        asked.put(serverId, repeated ? last : question);
-        if (asked.size() > ASKED_MAX) {
-            asked.remove(asked.keySet().iterator().next());
+        lastNotifications.put(serverId, repeated ? last : latest);
+        if (lastNotifications.size() > NON_VOTERS_MAX) {
+            lastNotifications.remove(lastNotifications.keySet().iterator().next());
         }
         return !repeated;
     }
@@ -218,8 +218,8 @@ final class Election {
     /** Sends the current vote to every other connected voter. */
     void notifyVoters() {
         for (long voter : core.voters()) {
-            if (voter != core.settings.serverId() && reach.isLinked(voter)) {
-                tell(voter);
+            if (voter != core.settings.serverId() && linkMonitor.isLinked(voter)) {
+                sendNotification(voter);
             }
         }
     }
@@ -229,13 +229,13 @@ final class Election {
      * is first probed, and then its link is replaced.
      */
     void listen() {
-        reach.listen(core.nowMillis());
+        linkMonitor.listen(core.nowMillis());
     }
 
     /** Requests a connection to each other voter whose link is missing or appears dead. */
     void connectVoters() {
         for (long voter : core.voters()) {
-            if (voter != core.settings.serverId() && reach.needsLink(voter, core.nowMillis())) {
+            if (voter != core.settings.serverId() && linkMonitor.needsLink(voter, core.nowMillis())) {
                 core.effects.connectElection(voter);
             }
         }
@@ -247,8 +247,8 @@ final class Election {
      */
     void probeSilentVoters() {
         for (long voter : core.voters()) {
-            if (reach.needsProbe(voter, core.nowMillis())) {
-                tell(voter, NO_ROUND, "");
+            if (linkMonitor.needsProbe(voter, core.nowMillis())) {
+                sendNotification(voter, NO_ROUND, "");
             }
         }
     }
@@ -268,8 +268,8 @@ final class Election {
             connectVoters();
         }
         for (long voter : voters) {
-            if (voter != core.serverId() && reach.isLinked(voter)) {
-                tell(voter, round, PROBE);
+            if (voter != core.serverId() && linkMonitor.isLinked(voter)) {
+                sendNotification(voter, round, PROBE);
             }
         }
     }

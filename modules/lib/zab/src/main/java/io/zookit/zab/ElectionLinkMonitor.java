@@ -39,14 +39,14 @@ final class ElectionLinkMonitor {
         links.remove(serverId);
     }
 
-    void heard(long serverId, long nowMillis) {
+    void recordReceived(long serverId, long nowMillis) {
         Link link = links.get(serverId);
         if (link != null) {
             link.receivedMillis = nowMillis;
         }
     }
 
-    void told(long serverId, long nowMillis) {
+    void recordSent(long serverId, long nowMillis) {
         Link link = links.get(serverId);
         if (link != null) {
             link.sentMillis = nowMillis;

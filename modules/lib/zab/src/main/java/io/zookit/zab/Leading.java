@@ -557,10 +557,10 @@ final class Leading extends ActiveRole {
             monitor.voteReceived(serverId, vote);
             return;
         }
-        boolean looks = vote.state() == PeerState.LOOKING;
+        boolean senderLooking = vote.state() == PeerState.LOOKING;
         long round = core.election.round();
-        boolean withUs = vote.leader() == core.serverId() && (!looks || vote.round() <= round);
-        if (withUs || (looks && vote.round() < round)) {
+        boolean withUs = vote.leader() == core.serverId() && (!senderLooking || vote.round() <= round);
+        if (withUs || (senderLooking && vote.round() < round)) {
             lost.remove(serverId);
         } else {
             lost.add(serverId);

@@ -249,7 +249,7 @@ abstract class LearnerRole extends ActiveRole {
         return Math.min(end, Math.min(link.nextDeadlineMillis(), monitor.nextDeadlineMillis()));
     }
 
-    private void heard() {
+    private void recordLeaderActivity() {
         monitor.received();
         boolean settled = step == Step.READY || step == Step.SERVING;
         link.restartReadTimeout(settled ? core.settings.syncMillis() : core.settings.initMillis());
@@ -290,7 +290,7 @@ abstract class LearnerRole extends ActiveRole {
         if (!link.is(from) || !link.isUp()) {
             return;
         }
-        heard();
+        recordLeaderActivity();
         if (relays(message)) {
             return;
         }
@@ -434,7 +434,7 @@ abstract class LearnerRole extends ActiveRole {
         if (step != Step.HISTORY || !accept(history.replaced())) {
             return;
         }
-        heard();
+        recordLeaderActivity();
         while (core.role() == this && !waiting.isEmpty()) {
             handle(waiting.remove());
         }
@@ -508,7 +508,7 @@ abstract class LearnerRole extends ActiveRole {
         }
         if (core.epochs.durableCurrent() >= epoch && core.syncMark.isDurable()) {
             step = Step.READY;
-            heard();
+            recordLeaderActivity();
             send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));
         }
     }

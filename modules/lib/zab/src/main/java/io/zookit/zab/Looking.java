@@ -147,9 +147,9 @@ final class Looking extends ActiveRole {
         notifyPauseMillis = core.settings.notificationMillisMin();
         notifyMillis = core.nowMillis() + notifyPauseMillis;
         propose(first);
-        Map<Long, ElectionNotification> heard = new TreeMap<>(early);
+        Map<Long, ElectionNotification> earlyVotes = new TreeMap<>(early);
         early.clear();
-        for (Map.Entry<Long, ElectionNotification> vote : heard.entrySet()) {
+        for (Map.Entry<Long, ElectionNotification> vote : earlyVotes.entrySet()) {
             if (core.role() != this) {
                 return;
             }
@@ -197,7 +197,7 @@ final class Looking extends ActiveRole {
             return;
         }
         if (up && core.isVoter(serverId)) {
-            core.election.tell(serverId);
+            core.election.sendNotification(serverId);
         } else if (!up) {
             considerVotes();
         }
@@ -293,11 +293,11 @@ final class Looking extends ActiveRole {
             return false;
         }
         // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
-        boolean isDataHeard = ofRound.values().stream().anyMatch(received -> received.zxid() > 0);
+        boolean anyVoteHasData = ofRound.values().stream().anyMatch(received -> received.zxid() > 0);
         Vote best = null;
         for (ElectionNotification received : ofRound.values()) {
             Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
-            boolean hasMore = vote.zxid() > 0 || (!isDataHeard && vote.peerEpoch() > 0);
+            boolean hasMore = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
             boolean mayLead = vote.leader() != core.serverId() && vote.zxid() >= core.log.lastZxid();
             if (hasMore && mayLead && !abstaining.contains(vote.leader()) && (best == null || beats(vote, best))) {
                 best = vote;

@@ -103,7 +103,7 @@ public record MembershipChange(
     /** Parses a complete new membership. */
     private static Membership named(String text) {
         Membership next = Membership.parse(text.replace(',', '\n'));
-        checkPlaces(next);
+        checkEndpoints(next);
         return next;
     }
 
@@ -125,7 +125,7 @@ public record MembershipChange(
             members.put(member.id(), member);
         }
         Membership next = new Membership(now.version(), members, new TreeMap<>(), new TreeMap<>());
-        checkPlaces(next);
+        checkEndpoints(next);
         return next;
     }
 
@@ -140,31 +140,31 @@ public record MembershipChange(
     }
 
     /** Rejects duplicate addresses. Wildcard and loopback client addresses are exempt. */
-    private static void checkPlaces(Membership membership) {
+    private static void checkEndpoints(Membership membership) {
         Map<String, Long> owners = new HashMap<>();
         for (Member member : membership.members().values()) {
-            for (String place : places(member)) {
-                Long owner = owners.putIfAbsent(place, member.id());
+            for (String endpoint : endpoints(member)) {
+                Long owner = owners.putIfAbsent(endpoint, member.id());
                 if (owner != null) {
                     throw new MembershipFormatException(
-                            "server." + owner + " and server." + member.id() + " both have the address " + place);
+                            "server." + owner + " and server." + member.id() + " both have the address " + endpoint);
                 }
             }
         }
     }
 
-    private static List<String> places(Member member) {
-        List<String> places = new ArrayList<>();
+    private static List<String> endpoints(Member member) {
+        List<String> endpoints = new ArrayList<>();
         for (Member.Address address : member.addresses()) {
-            places.add(address.host() + ":" + address.quorumPort());
-            places.add(address.host() + ":" + address.electionPort());
+            endpoints.add(address.host() + ":" + address.quorumPort());
+            endpoints.add(address.host() + ":" + address.electionPort());
         }
         for (String client : List.of(member.client(), member.secureClient())) {
             if (!client.isEmpty() && !EVERYWHERE.contains(client.substring(0, client.lastIndexOf(':')))) {
-                places.add(client);
+                endpoints.add(client);
             }
         }
-        return places;
+        return endpoints;
     }
 
     private static SortedSet<Long> common(SortedSet<Long> one, SortedSet<Long> other) {

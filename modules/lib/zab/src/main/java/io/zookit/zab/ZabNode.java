@@ -93,7 +93,7 @@ public final class ZabNode {
             if (state() != PeerState.LOOKING) {
                 // Send a vote immediately. The peer may not accept the link until the first bytes arrive, because those
                 // bytes show whether the peer must authenticate this server.
-                core.election.tell(serverId);
+                core.election.sendNotification(serverId);
             }
             core.role().electionLinksChanged(serverId, true);
         }
@@ -126,19 +126,19 @@ public final class ZabNode {
         }
         if (!core.isVoter(serverId)) {
             if (core.election.mayRespond(serverId, vote)) {
-                core.election.tell(serverId);
+                core.election.sendNotification(serverId);
             }
             return;
         }
-        core.election.heard(serverId, vote);
+        core.election.recordNotification(serverId, vote);
         core.role().voteReceived(serverId, vote);
         // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
         // the voter, in an endless loop.
-        boolean asks = vote.state() == PeerState.LOOKING && core.isVoter(core.serverId());
-        if (Election.isProbe(vote) || (asks && (!looking || vote.round() < core.election.round()))) {
-            core.election.tell(serverId);
+        boolean mayRespond = vote.state() == PeerState.LOOKING && core.isVoter(core.serverId());
+        if (Election.isProbe(vote) || (mayRespond && (!looking || vote.round() < core.election.round()))) {
+            core.election.sendNotification(serverId);
         } else if (vote.state() == PeerState.LOOKING && isLeftBehind(serverId, vote)) {
-            core.election.tell(serverId);
+            core.election.sendNotification(serverId);
         }
     }
 
@@ -150,7 +150,7 @@ public final class ZabNode {
         if (looking) {
             core.floor.meetsForeignHistory(core.election.hasForeignHistory(serverId) ? serverId : vote.leader());
         } else if (vote.state() == PeerState.LOOKING && core.isVoter(core.serverId())) {
-            core.election.tell(serverId);
+            core.election.sendNotification(serverId);
         }
     }
 

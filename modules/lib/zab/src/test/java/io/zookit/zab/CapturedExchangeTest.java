@@ -94,7 +94,7 @@ class CapturedExchangeTest {
         played.begin(2, membershipOf("follower-trunc.s2c.bin"), new StoredState(5, 1, History.EMPTY));
         played.followLeader();
         for (QuorumMessage message : messages(captured("follower-rejects-lower-epoch.s2c.bin"))) {
-            played.say(message);
+            played.deliver(message);
         }
         List<QuorumMessage> expected = messages(captured("follower-rejects-lower-epoch.c2s.bin"));
         assertEquals(kinds(expected), kinds(played.sent));
@@ -110,7 +110,7 @@ class CapturedExchangeTest {
         played.begin(serverId, known, stored);
         played.followLeader();
         for (QuorumMessage message : messages(captured(name + ".s2c.bin"))) {
-            played.say(message);
+            played.deliver(message);
         }
         List<QuorumMessage> learner = messages(captured(name + ".c2s.bin"));
         assertEquals(handshake(learner), handshake(played.sent));
@@ -169,7 +169,7 @@ class CapturedExchangeTest {
         played.sentTo.clear();
         played.node.received(77, learner.get(0));
         played.node.received(77, learner.get(1));
-        assertEquals(List.of(0L), played.snapshotsAsked);
+        assertEquals(List.of(0L), played.snapshotsRequested);
         played.sentTo.add(new QuorumMessage.Snap(Zxid.of(2, 15)));
         played.node.snapshotSent(77, Zxid.of(2, 15));
         played.node.received(77, learner.get(2));
@@ -309,7 +309,7 @@ class CapturedExchangeTest {
         final List<QuorumMessage> sent = new ArrayList<>();
         final List<QuorumMessage> sentTo = new ArrayList<>();
         final List<Long> appended = new ArrayList<>();
-        final List<Long> snapshotsAsked = new ArrayList<>();
+        final List<Long> snapshotsRequested = new ArrayList<>();
         final List<String> membershipVersions = new ArrayList<>();
         final List<String> revalidated = new ArrayList<>();
         final Map<Long, byte[]> onDisk = new TreeMap<>();
@@ -344,7 +344,7 @@ class CapturedExchangeTest {
             node.voteReceived(from, new ElectionNotification(state, LEADER, zxid, round, epoch, config));
         }
 
-        void say(QuorumMessage message) {
+        void deliver(QuorumMessage message) {
             node.received(link, message);
             settle();
         }
@@ -382,7 +382,7 @@ class CapturedExchangeTest {
 
         @Override
         public void sendSnapshot(long to, long atLeastZxid) {
-            snapshotsAsked.add(atLeastZxid);
+            snapshotsRequested.add(atLeastZxid);
         }
 
         @Override

@@ -70,8 +70,8 @@ class CapturedVotesTest {
 
     @Test
     void observerDiscoversAndObservesTheCurrentLeader() throws IOException {
-        List<ElectionNotification> asked = dialed("observer-joins-running-4to1-follower");
-        Voter four = new Voter(4, asked.get(0), StoredState.empty());
+        List<ElectionNotification> observerVotes = dialed("observer-joins-running-4to1-follower");
+        Voter four = new Voter(4, observerVotes.get(0), StoredState.empty());
         four.node.electionLinkUp(1);
         four.node.electionLinkUp(3);
         answered("observer-joins-running-4to1-follower").forEach(vote -> four.node.voteReceived(1, vote));
@@ -79,18 +79,18 @@ class CapturedVotesTest {
 
         assertEquals(PeerState.OBSERVING, four.node.state());
         assertEquals(3, four.node.leader());
-        assertArrayEquals(bytes(asked), bytes(four.sent(1)));
+        assertArrayEquals(bytes(observerVotes), bytes(four.sent(1)));
         assertArrayEquals(bytes(dialed("observer-joins-running-4to3-leader")), bytes(four.sent(3)));
     }
 
     /** A settled follower names the epoch that is established, with zxid and round of the election. */
     @Test
     void aSettledFollowerAnswersTheSame() throws IOException {
-        List<ElectionNotification> asked = dialed("observer-joins-running-4to1-follower");
+        List<ElectionNotification> observerVotes = dialed("observer-joins-running-4to1-follower");
         List<ElectionNotification> answer = answered("observer-joins-running-4to1-follower");
         Voter one = new Voter(1, answer.get(0), StoredState.empty());
         one.becomeFollowerOf(3);
-        one.node.voteReceived(4, asked.get(0));
+        one.node.voteReceived(4, observerVotes.get(0));
 
         assertArrayEquals(bytes(answer), bytes(one.sent(4)));
     }

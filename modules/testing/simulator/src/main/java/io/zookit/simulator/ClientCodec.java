@@ -24,7 +24,7 @@ final class ClientCodec {
     private static final int ANY_VERSION = -1;
 
     private final SessionPasswords passwords = SessionPasswords.compatible();
-    private final Deque<ClientOperation> asked = new ArrayDeque<>();
+    private final Deque<ClientOperation> pending = new ArrayDeque<>();
     private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
     private boolean connected;
 
@@ -43,10 +43,10 @@ final class ClientCodec {
             writer.writeLong(connect.sessionId());
             writer.writeBuffer(passwords.password(connect.sessionId()));
             writer.writeBoolean(false);
-        } else if (frame instanceof ClientFrame.Ask ask) {
-            asked.addLast(ask.operation());
-            begin(writer, ask.xid(), ask.operation().opCode());
-            body(writer, ask.operation());
+        } else if (frame instanceof ClientFrame.Request request) {
+            pending.addLast(request.operation());
+            begin(writer, request.xid(), request.operation().opCode());
+            body(writer, request.operation());
         } else if (frame instanceof ClientFrame.Rewatch rewatch) {
             begin(writer, Xid.SET_WATCHES, OpCode.SET_WATCHES.code());
             writer.writeLong(rewatch.lastZxid());
@@ -119,7 +119,7 @@ final class ClientCodec {
     // ---- responses
 
     /** Consumes bytes from the server and passes on each complete frame. */
-    void replies(ByteBuffer bytes, Consumer<ClientFrame> taker) {
+    void replies(ByteBuffer bytes, Consumer<ClientFrame> consumer) {
         byte[] more = new byte[bytes.remaining()];
         bytes.get(more);
         unfinished.writeBytes(more);
@@ -129,7 +129,7 @@ final class ClientCodec {
             ClientFrame frame = frame(new JuteReader(all.slice(all.position(), length)));
             all.position(all.position() + length);
             if (frame != null) {
-                taker.accept(frame);
+                consumer.accept(frame);
             }
         }
         unfinished.reset();
@@ -155,7 +155,7 @@ final class ClientCodec {
         } else if (xid == Xid.SET_WATCHES) {
             return null;
         }
-        ClientOperation operation = asked.removeFirst();
+        ClientOperation operation = pending.removeFirst();
         return error == ErrorCode.OK
                 ? answer(operation, xid, zxid, reader)
                 : new ClientFrame.Reply(xid, zxid, error, null, null);

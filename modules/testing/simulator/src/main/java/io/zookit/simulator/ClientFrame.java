@@ -14,7 +14,7 @@ sealed interface ClientFrame {
     record Connected(long sessionId) implements ClientFrame {}
 
     /** From the client: a request. */
-    record Ask(int xid, ClientOperation operation) implements ClientFrame {}
+    record Request(int xid, ClientOperation operation) implements ClientFrame {}
 
     /**
      * From the server: a response.

@@ -70,9 +70,9 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     }
 
     private void deliver() {
-        ByteReceiver taker = receiver;
-        if (taker != null && reads && !closing && received.hasRemaining()) {
-            reads = taker.received(received);
+        ByteReceiver target = receiver;
+        if (target != null && reads && !closing && received.hasRemaining()) {
+            reads = target.received(received);
             handler.batchEnded();
         }
     }
@@ -84,11 +84,11 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
 
     private void gone() {
         closing = true;
-        ByteReceiver taker = receiver;
-        if (!closed && taker != null) {
+        ByteReceiver target = receiver;
+        if (!closed && target != null) {
             closed = true;
             ended.accept(this);
-            taker.closed();
+            target.closed();
         }
     }
 

@@ -230,7 +230,7 @@ final class ClientProcess implements ClientEnvironment {
         }
         Socket opened = new Socket(world.network.connect(machine, server.machine()));
         socket = opened;
-        opened.connection.dialerHears(opened);
+        opened.connection.setDialerEndpoint(opened);
         // Use the client number for which the simulated servers send raw protocol bytes, because the production client
         // decodes those bytes itself.
         process.enter(() -> process.replica().accept(FollowingClient.NUMBER, opened.connection));

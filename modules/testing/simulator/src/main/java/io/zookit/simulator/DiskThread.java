@@ -14,7 +14,7 @@ import java.util.List;
  * dies.
  */
 final class DiskThread {
-    private static final long STALL_LOOK_MICROS = 10_000;
+    private static final long STALL_POLL_MICROS = 10_000;
     private static final long CALM_MICROS_MAX = 1_000;
 
     private final EventQueue agenda;
@@ -115,7 +115,7 @@ final class DiskThread {
 
     private void reachDisk() {
         long wait = stalledUntilMicros > agenda.nowMicros()
-                ? STALL_LOOK_MICROS
+                ? STALL_POLL_MICROS
                 : chance.duration(5, usualMicros, slowest * usualMicros);
         agenda.in(wait, () -> {
             if (dead) {
@@ -132,9 +132,9 @@ final class DiskThread {
     private void finish() {
         busy = false;
         owner.settled();
-        List<Runnable> heard = List.copyOf(reports);
+        List<Runnable> pendingReports = List.copyOf(reports);
         reports.clear();
-        heard.forEach(owner::enter);
+        pendingReports.forEach(owner::enter);
         if (owner.storageThreadWaits()) {
             queue.addLast(owner::stepStorageThread);
         }

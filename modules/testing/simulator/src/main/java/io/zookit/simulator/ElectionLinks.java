@@ -118,8 +118,8 @@ final class ElectionLinks {
             Connection<ElectionNotification> connection = world.network.connect(server.machine(), other.machine());
             Link here = new Link(peer, connection, true);
             Link far = there.election().new Link(server.id(), connection, false);
-            connection.dialerHears(here);
-            connection.acceptorHears(far);
+            connection.setDialerEndpoint(here);
+            connection.setAcceptorEndpoint(far);
             process.enter(() -> adopt(here));
             there.enter(() -> there.election().adopt(far));
         } else {

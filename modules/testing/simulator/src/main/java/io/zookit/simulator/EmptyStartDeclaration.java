@@ -39,6 +39,6 @@ final class EmptyStartDeclaration implements MissingData {
     @Override
     public void isElsewhere(String reason) {
         world.trace(server.id(), "keeps its history", 0, 0);
-        world.checkers.tell(checker -> checker.keepsHistory(server, reason));
+        world.checkers.dispatch(checker -> checker.keepsHistory(server, reason));
     }
 }

@@ -35,7 +35,7 @@ final class Flapping {
 
     void start() {
         world.trace(victim.id(), "flaps", 0, 0);
-        world.checkers.tell(checker -> checker.minorityFlaps(true));
+        world.checkers.dispatch(checker -> checker.minorityFlaps(true));
         world.again(() -> chance.duration(10_000, 200_000, PAUSE_MICROS_MAX), () -> stopped, this::strike);
     }
 
@@ -66,6 +66,6 @@ final class Flapping {
         stopped = true;
         world.network.heal();
         victim.start();
-        world.checkers.tell(checker -> checker.minorityFlaps(false));
+        world.checkers.dispatch(checker -> checker.minorityFlaps(false));
     }
 }

@@ -170,7 +170,7 @@ final class FollowingClient {
         Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
         Line opened = new Line(connection);
         line = opened;
-        connection.dialerHears(opened);
+        connection.setDialerEndpoint(opened);
         process.enter(() -> process.replica().accept(NUMBER, connection));
         client.connected(now());
     }
@@ -233,7 +233,7 @@ final class FollowingClient {
             // The path is not traced: a session's ephemerals are deleted in an unspecified order, which after a restart
             // is the hash order of the snapshot.
             world.trace(NUMBER, "is told", change.type().name().hashCode(), change.zxid());
-            check(() -> checker.told(new ChangesChecker.Told(change.type().name(), change.path(), change.zxid())));
+            check(() -> checker.received(new ChangesChecker.Change(change.type().name(), change.path(), change.zxid())));
         }
 
         @Override

@@ -99,7 +99,7 @@ final class KeeperClient {
         if (process != null && !retired && !world.network.isBlocked(machine, server.machine())) {
             Line opened = new Line(world.network.connect(machine, server.machine()));
             line = opened;
-            opened.connection.dialerHears(opened);
+            opened.connection.setDialerEndpoint(opened);
             process.enter(() -> process.replica().accept(number, opened.connection));
             opened.connection.send(true, new ClientFrame.Connect(sessionId, lastZxid, TIMEOUT_MILLIS));
         }

@@ -36,8 +36,8 @@ record MemberWires(World world, SimulatedServer server, ElectionLinks elections,
     @Override
     public void close(long link, String reason) {
         world.trace(server.id(), "closes link", link, 0);
-        world.checkers.tell(checker -> checker.closes(server, link, reason));
-        world.trace.say("link " + link + " of server " + server.id() + ": " + reason);
+        world.checkers.dispatch(checker -> checker.closes(server, link, reason));
+        world.trace.log("link " + link + " of server " + server.id() + ": " + reason);
         quorum.close(link);
     }
 

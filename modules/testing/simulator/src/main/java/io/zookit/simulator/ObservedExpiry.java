@@ -29,7 +29,7 @@ final class ObservedExpiry implements SessionExpiry {
     public void touch(long sessionId, int timeoutMillis, long nowMillis) {
         timeouts.put(sessionId, timeoutMillis);
         long now = world.agenda.nowMicros();
-        world.checkers.tell(checker -> checker.touched(server, sessionId, now));
+        world.checkers.dispatch(checker -> checker.touched(server, sessionId, now));
         shipped.touch(sessionId, timeoutMillis, nowMillis);
     }
 
@@ -50,7 +50,7 @@ final class ObservedExpiry implements SessionExpiry {
         world.trace(server.id(), "expires", sessionId, 0);
         if (timeoutMillis != null) {
             long now = world.agenda.nowMicros();
-            world.checkers.tell(checker -> checker.expires(server, sessionId, timeoutMillis, now));
+            world.checkers.dispatch(checker -> checker.expires(server, sessionId, timeoutMillis, now));
         }
     }
 

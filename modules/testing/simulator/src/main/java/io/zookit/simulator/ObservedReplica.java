@@ -39,7 +39,7 @@ final class ObservedReplica implements EnsembleReplica {
         trace("appends", zxid, 0);
         Replica replica = process.replica();
         long previous = replica.newestZxid();
-        world.checkers.tell(checker -> checker.appended(server, previous, zxid));
+        world.checkers.dispatch(checker -> checker.appended(server, previous, zxid));
         if (server.hasLostData() && previous == 0) {
             server.synchronisationBegins();
         }
@@ -130,7 +130,7 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public void membershipChanged(String text) {
-        world.trace.say("server " + server.id() + " goes by " + text.replace("\n", " "));
+        world.trace.log("server " + server.id() + " goes by " + text.replace("\n", " "));
         shipped.membershipChanged(text);
     }
 

@@ -31,7 +31,7 @@ final class Operator {
 
     void start() {
         if (world.options.faults().contains(Fault.RECONFIG)) {
-            world.again(() -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX), () -> stopped, this::ask);
+            world.again(() -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX), () -> stopped, this::requestReconfiguration);
         }
     }
 
@@ -40,7 +40,7 @@ final class Operator {
         stopped = true;
     }
 
-    private void ask() {
+    private void requestReconfiguration() {
         SimulatedServer server = chance.of(world.servers);
         ServerProcess process = server.process();
         if (process == null || world.network.isBlocked(machine, server.machine())) {
@@ -48,7 +48,7 @@ final class Operator {
         }
         String members = Ensemble.membership(wanted()).text();
         Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
-        connection.dialerHears(new Request(connection, members));
+        connection.setDialerEndpoint(new Request(connection, members));
         process.enter(() -> process.replica().accept(Access.OPERATOR, connection));
         connection.send(true, new ClientFrame.Connect(0, 0, TIMEOUT_MILLIS));
     }
@@ -67,8 +67,8 @@ final class Operator {
         public void received(ClientFrame frame) {
             if (frame instanceof ClientFrame.Connected) {
                 world.trace(0, "asks for members", ++requests, 0);
-                connection.send(true, new ClientFrame.Ask(1, new ClientOperation.Reconfigure(members)));
-                connection.send(true, new ClientFrame.Ask(2, new ClientOperation.CloseSession()));
+                connection.send(true, new ClientFrame.Request(1, new ClientOperation.Reconfigure(members)));
+                connection.send(true, new ClientFrame.Request(2, new ClientOperation.CloseSession()));
             }
         }
 

@@ -47,10 +47,10 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     private final Deque<Item> arrived = new ArrayDeque<>();
     private ByteBuffer parts = ByteBuffer.allocate(0);
     private boolean streams;
-    private @Nullable Incoming taker;
+    private @Nullable Incoming streamConsumer;
     private boolean taking;
     private boolean ended;
-    private long heardParts;
+    private long receivedParts;
 
     QuorumWire(
             World world,
@@ -109,7 +109,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
             QuorumMessage message = arrived.removeFirst().message();
             if (message != null) {
                 world.trace(server.id(), message.getClass().getSimpleName(), peer, Messages.zxidOf(message));
-                world.checkers.tell(checker -> checker.receives(server, name, message));
+                world.checkers.dispatch(checker -> checker.receives(server, name, message));
                 streams = message instanceof QuorumMessage.Snap;
                 process.member().received(name, message, unsent.size());
             }
@@ -121,22 +121,22 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     public void receive(Incoming wanted) {
         server.synchronisationBegins();
         world.trace(server.id(), "installs snapshot", name, 0);
-        taker = wanted;
+        streamConsumer = wanted;
         ended = false;
-        awaitParts(wanted, heardParts);
+        awaitParts(wanted, receivedParts);
         process.enter(this::takeParts);
     }
 
     /** Passes the received parts to the snapshot's consumer, on the thread that writes to the disk. */
     private void takeParts() {
-        Incoming to = taker;
+        Incoming to = streamConsumer;
         Item first = arrived.peekFirst();
         if (to == null || taking || first == null || first.message() != null) {
             return;
         }
         while (first != null && first.message() == null) {
             arrived.removeFirst();
-            heardParts++;
+            receivedParts++;
             parts = ByteBuffer.allocate(parts.remaining() + first.part().length)
                     .put(parts)
                     .put(first.part())
@@ -146,7 +146,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         taking = true;
         ByteBuffer bytes = parts;
         process.disk().soon(() -> {
-            if (taker == to) {
+            if (streamConsumer == to) {
                 try {
                     boolean whole = to.take(bytes);
                     process.report(() -> {
@@ -163,7 +163,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     @Override
     public void proceed() {
         process.report(() -> {
-            Incoming to = taker;
+            Incoming to = streamConsumer;
             if (to != null) {
                 process.disk().soon(() -> end(to));
             }
@@ -171,14 +171,14 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     }
 
     private void end(Incoming to) {
-        if (taker != to) {
+        if (streamConsumer != to) {
             return;
         }
         try {
             to.end();
             ended = true;
             process.report(() -> {
-                taker = null;
+                streamConsumer = null;
                 taking = false;
                 streams = false;
                 read();
@@ -191,11 +191,11 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     /** Breaks a snapshot stream that stalls for too long. No other timeout applies during the transfer. */
     private void awaitParts(Incoming wanted, long before) {
         world.agenda.in(1_000L * Ensemble.TICK_MILLIS * Ensemble.INIT_LIMIT_TICKS, () -> {
-            if (taker == wanted && isUp()) {
-                if (heardParts == before && !taking) {
+            if (streamConsumer == wanted && isUp()) {
+                if (receivedParts == before && !taking) {
                     process.enter(() -> breaks(new IOException("the stream stands still")));
                 } else {
-                    awaitParts(wanted, heardParts);
+                    awaitParts(wanted, receivedParts);
                 }
             }
         });
@@ -205,7 +205,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
 
     void send(QuorumMessage message) {
         if (!(message instanceof QuorumMessage.Proposal)) {
-            world.checkers.tell(checker -> checker.sends(server, name, message));
+            world.checkers.dispatch(checker -> checker.sends(server, name, message));
         }
         write(() -> put(message));
     }
@@ -228,9 +228,9 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
 
     private void put(QuorumMessage message) {
         if (message instanceof QuorumMessage.Proposal) {
-            world.checkers.tell(checker -> checker.sends(server, name, message));
+            world.checkers.dispatch(checker -> checker.sends(server, name, message));
         }
-        world.checkers.tell(checker -> checker.transmits(server, name, message));
+        world.checkers.dispatch(checker -> checker.transmits(server, name, message));
         QuorumMessage sent = world.options.encoded() ? Messages.copy(message) : message;
         connection.send(dialer, new Item(sent, new byte[0]));
     }
@@ -240,7 +240,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         @Override
         public void write(QuorumMessage message) {
             if (message instanceof QuorumMessage.Snap) {
-                world.checkers.tell(checker -> checker.sends(server, name, message));
+                world.checkers.dispatch(checker -> checker.sends(server, name, message));
             }
             put(message);
         }
@@ -322,7 +322,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     /** Closes the link after a failure of its reader or writer. */
     private void breaks(IOException reason) {
         if (isUp()) {
-            world.trace.say("link " + name + " of server " + server.id() + " breaks: " + reason.getMessage());
+            world.trace.log("link " + name + " of server " + server.id() + " breaks: " + reason.getMessage());
             connection.close(dialer);
             isDown();
         }
@@ -343,10 +343,10 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
 
     private void letGo() {
         closeSource();
-        Incoming to = taker;
+        Incoming to = streamConsumer;
         if (to != null && !ended) {
             world.trace(server.id(), "abandons snapshot", name, 0);
-            taker = null;
+            streamConsumer = null;
             process.disk().soon(to::abandoned);
         }
     }

@@ -68,8 +68,8 @@ final class QuorumWires {
         QuorumWire here = end(name, peer, connection, true);
         QuorumWires others = there.quorum();
         QuorumWire far = others.end(++others.lastAccepted, server.id(), connection, false);
-        connection.dialerHears(here);
-        connection.acceptorHears(far);
+        connection.setDialerEndpoint(here);
+        connection.setAcceptorEndpoint(far);
         there.enter(() -> {
             others.wires.put(far.name(), far);
             there.node().learnerLinkUp(far.name());

@@ -183,13 +183,13 @@ final class Replica {
     // ---- called by the simulation
 
     /** Polls the workers and reports new results after an event. */
-    void look() {
-        workers.look();
-        tellApplied();
+    void poll() {
+        workers.poll();
+        reportApplied();
     }
 
     /** Reports the applied transactions to the checkers. */
-    void tellApplied() {
+    void reportApplied() {
         DataTree tree = pipeline.view().tree();
         long through = Math.min(tree.lastZxid(), committedZxid);
         while (!unreported.isEmpty() && unreported.getFirst().zxid() <= through) {

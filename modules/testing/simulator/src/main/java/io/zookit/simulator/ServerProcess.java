@@ -51,7 +51,7 @@ final class ServerProcess implements StorageListener {
      * Whether the ZAB member and the pipeline notify each other at the end of each cycle, so that the other's pending
      * work runs on the same thread. Chosen at random for each process.
      */
-    private final boolean tellsOfRounds;
+    private final boolean notifiesCycleEnd;
 
     private @Nullable ZabNode node;
     private long promisedZxid;
@@ -82,7 +82,7 @@ final class ServerProcess implements StorageListener {
         }
         election = new ElectionLinks(world, server, this, chance.named("election"));
         quorum = new QuorumWires(world, server, this, chance.named("quorum"));
-        tellsOfRounds = chance.named("rounds").coin();
+        notifiesCycleEnd = chance.named("rounds").coin();
         member = member(options);
         replica = new Replica(world, server, this, chance.named("replica"));
     }
@@ -128,7 +128,7 @@ final class ServerProcess implements StorageListener {
             } catch (StorageException failure) {
                 replica.failed("the start", failure);
             }
-            member.tell(core -> node = core);
+            member.dispatch(core -> node = core);
             server.disk().holdBack();
             server.leavesOlderLogs(plugin);
         });
@@ -222,7 +222,7 @@ final class ServerProcess implements StorageListener {
     public void cutAfter(long zxid) {
         world.trace(server.id(), "cuts the log", zxid, 0);
         int cut = ++cuts;
-        world.checkers.tell(checker -> checker.givesUpAfter(server, zxid));
+        world.checkers.dispatch(checker -> checker.givesUpAfter(server, zxid));
         report(() -> {
             promiseCeiling = Long.MAX_VALUE;
             promisedZxid = zxid;
@@ -230,14 +230,14 @@ final class ServerProcess implements StorageListener {
             // Discarding a history truncates the log twice in one disk task. Check only the last truncation, because it
             // supersedes the first.
             if (cut == cuts) {
-                world.checkers.tell(checker -> checker.truncated(server, zxid));
+                world.checkers.dispatch(checker -> checker.truncated(server, zxid));
             }
         });
     }
 
     @Override
     public void epochSaved(long currentEpoch) {
-        report(() -> world.checkers.tell(checker -> checker.epochsSaved(server, currentEpoch)));
+        report(() -> world.checkers.dispatch(checker -> checker.epochsSaved(server, currentEpoch)));
     }
 
     @Override
@@ -273,7 +273,7 @@ final class ServerProcess implements StorageListener {
     }
 
     private void request(Runnable event) {
-        if (tellsOfRounds) {
+        if (notifiesCycleEnd) {
             requests.addLast(event);
         } else {
             report(event);
@@ -308,15 +308,15 @@ final class ServerProcess implements StorageListener {
             while (!events.isEmpty() && goesOn()) {
                 guarded(events.removeFirst());
             }
-            if (tellsOfRounds && goesOn()) {
+            if (notifiesCycleEnd && goesOn()) {
                 guarded(member::released);
             }
         } while (!events.isEmpty() && goesOn());
         if (!dead && !ending) {
-            guarded(replica::look);
+            guarded(replica::poll);
         } else if (!dead) {
             // Clients may have received responses before the disk failed.
-            guarded(replica::tellApplied);
+            guarded(replica::reportApplied);
         }
         if (!dead && !ending) {
             guarded(member::endRound);
@@ -324,7 +324,7 @@ final class ServerProcess implements StorageListener {
         if (ticked && !dead && !paused && !ending) {
             ticked = false;
             HeldResources holdings = holdings();
-            world.checkers.tell(checker -> checker.holds(server, holdings));
+            world.checkers.dispatch(checker -> checker.holds(server, holdings));
         }
         inside = false;
         disk.working(working);
@@ -385,7 +385,7 @@ final class ServerProcess implements StorageListener {
         if (replica.role() == Role.LEADING) {
             long awakeMicros = world.agenda.nowMicros() - awakeSinceMicros;
             long idleMillis = Math.min(replica.logIdleMicros(), awakeMicros) / 1000;
-            world.checkers.tell(checker -> checker.leadsOn(server, idleMillis));
+            world.checkers.dispatch(checker -> checker.leadsOn(server, idleMillis));
         }
         ticked = true;
     }
@@ -437,7 +437,7 @@ final class ServerProcess implements StorageListener {
 
     /** Exits the process, which is restarted after a delay. */
     void exit(String reason) {
-        world.trace.say("server " + server.id() + " exits: " + reason);
+        world.trace.log("server " + server.id() + " exits: " + reason);
         world.agenda.in(0, () -> {
             if (!dead) {
                 server.crash(CrashMode.KEEPS_ALL);

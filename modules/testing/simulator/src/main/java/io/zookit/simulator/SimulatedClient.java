@@ -36,7 +36,7 @@ final class SimulatedClient {
     private final ClientLedger ledger;
     private final Workload workload;
     private final ClientWatches watches = new ClientWatches();
-    private final Deque<Asked> asked = new ArrayDeque<>();
+    private final Deque<PendingRequest> pending = new ArrayDeque<>();
     private final int timeoutMillis;
     private final SessionOrderChecker order;
 
@@ -67,7 +67,7 @@ final class SimulatedClient {
      * @param floor the newest zxid that any client had received when the operation began
      * @param latest whether it is a read that must see the latest state
      */
-    private record Asked(int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
+    private record PendingRequest(int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
 
     SimulatedClient(World world, int number, ClientLedger ledger) {
         this.world = world;
@@ -91,7 +91,7 @@ final class SimulatedClient {
         private boolean connected;
         private final long openedMicros = world.agenda.nowMicros();
         private final Deque<Long> pingMicros = new ArrayDeque<>();
-        private long heardMicros = openedMicros;
+        private long lastReceivedMicros = openedMicros;
 
         private Line(Connection<ClientFrame> connection, long server) {
             this.connection = connection;
@@ -101,7 +101,7 @@ final class SimulatedClient {
         @Override
         public void received(ClientFrame frame) {
             if (line == this) {
-                heardMicros = world.agenda.nowMicros();
+                lastReceivedMicros = world.agenda.nowMicros();
                 SimulatedClient.this.received(this, frame);
             }
         }
@@ -131,7 +131,7 @@ final class SimulatedClient {
 
     /** Returns whether every request has completed or been abandoned. */
     boolean isDone() {
-        return asked.isEmpty();
+        return pending.isEmpty();
     }
 
     private void act() {
@@ -149,7 +149,7 @@ final class SimulatedClient {
         }
         if (current == null) {
             dial();
-        } else if (now - current.heardMicros > timeoutMillis * 700L) {
+        } else if (now - current.lastReceivedMicros > timeoutMillis * 700L) {
             giveUp();
         } else if (current.connected) {
             act(current);
@@ -165,14 +165,14 @@ final class SimulatedClient {
         } else if (dice < 12) {
             giveUp();
         } else if (dice < 16) {
-            ask(current, new ClientOperation.CloseSession());
+            sendRequest(current, new ClientOperation.CloseSession());
         } else if (dice < (holdsLocks ? 56 : 18)) {
             idleFor(chance.between(1, IDLE_MICROS_MAX));
         } else if (dice < 60) {
             ping(current);
         } else {
-            for (int i = chance.below(3); i >= 0 && asked.size() < PIPELINED_MAX; i--) {
-                ask(current, workload.next());
+            for (int i = chance.below(3); i >= 0 && pending.size() < PIPELINED_MAX; i--) {
+                sendRequest(current, workload.next());
             }
         }
     }
@@ -182,23 +182,23 @@ final class SimulatedClient {
         current.connection.send(true, new ClientFrame.Ping());
     }
 
-    private void ask(Line current, ClientOperation operation) {
+    private void sendRequest(Line current, ClientOperation operation) {
         long now = world.agenda.nowMicros();
-        Asked before = asked.peekLast();
+        PendingRequest before = pending.peekLast();
         boolean latest = operation instanceof ClientOperation.Read
                 && before != null
                 && before.operation() instanceof ClientOperation.Sync;
-        Asked next = new Asked(
+        PendingRequest next = new PendingRequest(
                 ++lastXid,
                 operation,
                 now,
                 latest && before != null ? before.begin() : now,
                 latest && before != null ? before.floor() : ledger.floor(),
                 latest);
-        asked.addLast(next);
-        current.connection.send(true, new ClientFrame.Ask(next.xid(), operation));
+        pending.addLast(next);
+        current.connection.send(true, new ClientFrame.Request(next.xid(), operation));
         if (operation instanceof ClientOperation.Sync) {
-            ask(current, workload.readAfterSync());
+            sendRequest(current, workload.readAfterSync());
         }
     }
 
@@ -212,7 +212,7 @@ final class SimulatedClient {
             Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
             Line opened = new Line(connection, server.id());
             line = opened;
-            connection.dialerHears(opened);
+            connection.setDialerEndpoint(opened);
             process.enter(() -> process.replica().accept(number, connection));
             connection.send(true, new ClientFrame.Connect(sessionId, lastZxid, timeoutMillis));
         });
@@ -239,7 +239,7 @@ final class SimulatedClient {
     void abandon() {
         Line current = line;
         if (current != null) {
-            world.trace(100 + number, "abandons", current.server, asked.size());
+            world.trace(100 + number, "abandons", current.server, pending.size());
             current.connection.abandon();
             lost();
         }
@@ -257,7 +257,7 @@ final class SimulatedClient {
     void writePrivateZnode() {
         Line current = line;
         if (current != null && current.connected) {
-            ask(current, workload.privateWrite());
+            sendRequest(current, workload.privateWrite());
         }
     }
 
@@ -274,14 +274,14 @@ final class SimulatedClient {
     /** Handles connection loss. The outcome of outstanding operations is unknown. */
     private void lost() {
         line = null;
-        order.disconnected(asked.stream().map(Asked::operation).toList());
-        for (Asked lost : asked) {
+        order.disconnected(pending.stream().map(PendingRequest::operation).toList());
+        for (PendingRequest lost : pending) {
             Question question = Workload.question(lost.operation());
             if (question != null && lost.operation().isWrite()) {
                 ledger.add(lost.operation().path(), Operation.unanswered(number, lost.begin(), question));
             }
         }
-        asked.clear();
+        pending.clear();
     }
 
     private void received(Line current, ClientFrame frame) {
@@ -320,12 +320,12 @@ final class SimulatedClient {
         current.connection.send(true, watches.bringAlong(lastZxid));
         if (!retired && chance.coin()) {
             // Read the private znode, as an application would to find out whether its interrupted write took effect.
-            ask(current, workload.privateRead());
+            sendRequest(current, workload.privateRead());
         }
     }
 
     private void answered(ClientFrame.Reply reply) {
-        Asked first = asked.pollFirst();
+        PendingRequest first = pending.pollFirst();
         world.trace(100 + number, "answer", reply.xid(), reply.zxid());
         if (first == null || first.xid() != reply.xid()) {
             throw new Violation(
@@ -356,7 +356,7 @@ final class SimulatedClient {
         }
     }
 
-    private void check(Asked first, ClientFrame.Reply reply) {
+    private void check(PendingRequest first, ClientFrame.Reply reply) {
         checkAccess(first.operation(), reply);
         if (first.operation().isRead()) {
             checkRead(first.operation(), reply);
@@ -393,7 +393,7 @@ final class SimulatedClient {
             long zxid = permission == Permissions.READ ? reply.zxid() : reply.zxid() - 1;
             world.trace(100 + number, denied ? "denied" : "allowed", permission, zxid);
             Id identity = Access.identity(number);
-            world.checkers.tell(checker -> checker.decided(operation.path(), zxid, permission, identity, !denied));
+            world.checkers.dispatch(checker -> checker.decided(operation.path(), zxid, permission, identity, !denied));
         }
     }
 
@@ -426,7 +426,7 @@ final class SimulatedClient {
         }
     }
 
-    private void record(Asked first, ClientFrame.Reply reply) {
+    private void record(PendingRequest first, ClientFrame.Reply reply) {
         if (first.operation().isWrite()) {
             ledger.wrote(number, reply.zxid(), first.floor());
         } else if (first.latest()) {
@@ -442,6 +442,6 @@ final class SimulatedClient {
 
     /** Returns the xids of the outstanding requests, for failure messages. */
     List<Integer> outstanding() {
-        return asked.stream().map(Asked::xid).toList();
+        return pending.stream().map(PendingRequest::xid).toList();
     }
 }

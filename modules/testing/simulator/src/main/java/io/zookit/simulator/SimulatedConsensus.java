@@ -46,7 +46,7 @@ final class SimulatedConsensus implements EnsembleConsensus {
     @Override
     public void propose(long zxid, byte[] record) {
         StoredTxn txn = new StoredTxn(zxid, record);
-        world.checkers.tell(checker -> checker.proposes(server, txn));
+        world.checkers.dispatch(checker -> checker.proposes(server, txn));
         LoggedTxn proposed = TxnCodec.read(JuteReader.of(record));
         if (proposed.txn() instanceof Txn.Rejected rejected
                 && rejected.code() == ErrorCode.SESSION_MOVED.code()
@@ -128,8 +128,8 @@ final class SimulatedConsensus implements EnsembleConsensus {
     }
 
     @Override
-    public void facts(Consumer<EnsembleFacts> taker) {
-        member.facts(taker);
+    public void facts(Consumer<EnsembleFacts> consumer) {
+        member.facts(consumer);
     }
 
     @Override

@@ -110,7 +110,7 @@ final class SimulatedServer implements ServerView {
         }
         process = started;
         found = null;
-        world.checkers.tell(checker -> checker.started(this));
+        world.checkers.dispatch(checker -> checker.started(this));
         started.start();
         startTwice();
     }
@@ -225,7 +225,7 @@ final class SimulatedServer implements ServerView {
         missingData.isOver();
         disk = new SimulatedDisk();
         found = null;
-        world.checkers.tell(checker -> checker.wiped(this));
+        world.checkers.dispatch(checker -> checker.wiped(this));
     }
 
     /**
@@ -324,7 +324,7 @@ final class SimulatedServer implements ServerView {
             flipped.flip(file, dice.below(length));
             StoredDataView before = recovered(left, "after a loss of power server " + id);
             StoredDataView after = openedAnyway(flipped);
-            world.checkers.tell(checker -> checker.damaged(this, file.toString(), before, after));
+            world.checkers.dispatch(checker -> checker.damaged(this, file.toString(), before, after));
         }
     }
 

@@ -66,7 +66,7 @@ final class SimulatedTransport implements Transport {
         }
         ClientLink link = new ClientLink(process, client, line, clients, links::remove);
         links.add(link);
-        line.acceptorHears(link);
+        line.setAcceptorEndpoint(link);
         link.open();
     }
 

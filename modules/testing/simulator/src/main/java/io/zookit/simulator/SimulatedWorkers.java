@@ -67,8 +67,8 @@ final class SimulatedWorkers implements Workers {
     }
 
     /** Polls the ring buffers after an event. */
-    void look() {
-        readers.forEach(Batches::look);
+    void poll() {
+        readers.forEach(Batches::poll);
     }
 
     /** Runs a job one step at a time. */
@@ -167,10 +167,10 @@ final class SimulatedWorkers implements Workers {
 
         /** Resets the count of producer polls, because simulated time has advanced. */
         void progress() {
-            taken.looks = 0;
+            taken.polls = 0;
         }
 
-        void look() {
+        void poll() {
             progress();
             if (runs && !waiting && ring.getCursor() > poller.getSequence().get()) {
                 waiting = true;
@@ -219,10 +219,10 @@ final class SimulatedWorkers implements Workers {
      * or call {@link #pause}.
      */
     private final class Taken extends Sequence {
-        private static final int LOOKS_MAX = 2_000;
+        private static final int POLLS_MAX = 2_000;
 
         private final Sequence reader;
-        private int looks;
+        private int polls;
 
         Taken(Sequence reader) {
             this.reader = reader;
@@ -230,7 +230,7 @@ final class SimulatedWorkers implements Workers {
 
         @Override
         public long get() {
-            if (++looks > LOOKS_MAX) {
+            if (++polls > POLLS_MAX) {
                 throw server.breaks("L9", "stands still until its log has taken something");
             }
             return reader.get();

@@ -13,7 +13,7 @@ final class StalledReaders {
     private static final int PERCENT = 6;
     private static final int CLIENTS = 12;
     private static final int FIRST = 110;
-    private static final int ASKED = 8;
+    private static final int READ_REQUESTS = 8;
     private static final int TIMEOUT_MILLIS = 4_000;
     private static final long PAUSE_MICROS_MAX = 4_000_000;
     private static final long SESSION_MICROS = 300_000;
@@ -59,24 +59,24 @@ final class StalledReaders {
         for (int i = 0; i < CLIENTS; i++) {
             int client = FIRST + i;
             Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
-            connection.dialerHears(new Deaf());
+            connection.setDialerEndpoint(new IgnoringEndpoint());
             process.enter(() -> process.replica().accept(client, connection));
             connection.send(true, new ClientFrame.Connect(0, 0, TIMEOUT_MILLIS));
-            world.agenda.in(SESSION_MICROS, () -> ask(connection));
+            world.agenda.in(SESSION_MICROS, () -> sendRequests(connection));
         }
     }
 
-    private static void ask(Connection<ClientFrame> connection) {
+    private static void sendRequests(Connection<ClientFrame> connection) {
         int xid = 1;
-        connection.send(true, new ClientFrame.Ask(xid, new ClientOperation.Create(PATH, VALUE, false, false)));
-        while (xid <= ASKED) {
+        connection.send(true, new ClientFrame.Request(xid, new ClientOperation.Create(PATH, VALUE, false, false)));
+        while (xid <= READ_REQUESTS) {
             connection.send(
-                    true, new ClientFrame.Ask(++xid, new ClientOperation.ReadAll(Collections.nCopies(PARTS, PATH))));
+                    true, new ClientFrame.Request(++xid, new ClientOperation.ReadAll(Collections.nCopies(PARTS, PATH))));
         }
     }
 
     /** A client endpoint that never reads. */
-    private static final class Deaf implements Endpoint<ClientFrame> {
+    private static final class IgnoringEndpoint implements Endpoint<ClientFrame> {
         @Override
         public void received(ClientFrame frame) {
             throw new IllegalStateException("a client that reads nothing was told " + frame);

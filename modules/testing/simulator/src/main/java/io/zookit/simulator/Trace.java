@@ -36,7 +36,7 @@ final class Trace {
         hash ^= hash >>> 32;
     }
 
-    void say(String words) {
+    void log(String words) {
         if (listener != null) {
             listener.accept("                   " + words);
         }

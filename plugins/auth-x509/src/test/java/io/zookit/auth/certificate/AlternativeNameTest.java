@@ -100,7 +100,7 @@ class AlternativeNameTest {
     }
 
     @Test
-    void namesOfAnAbsurdLengthAreNotLookedAt() {
+    void overlongNamesAreIgnored() {
         X509Certificate certificate = TestCertificate.of(SUBJECT, Name.uri("urn:" + "a".repeat(5_000)));
         assertEquals(List.of(SUBJECT), scheme("SanMatchType", "6").initialIdentities(peer(certificate)));
     }

@@ -10,42 +10,42 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SingleConsensusTest {
-    private final List<String> told = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
     private final SingleConsensus consensus = new SingleConsensus();
 
     private final Replica replica = new Replica() {
         @Override
         public void roleChanged(Role role, long epoch) {
-            told.add(role + " in epoch " + epoch);
+            calls.add(role + " in epoch " + epoch);
         }
 
         @Override
         public void log(long zxid, byte[] record) {
-            told.add("log " + zxid);
+            calls.add("log " + zxid);
         }
 
         @Override
         public void log(long zxid, byte[] bytes, int offset, int length) {
-            told.add("log " + zxid + ": " + new String(bytes, offset, length, StandardCharsets.US_ASCII));
+            calls.add("log " + zxid + ": " + new String(bytes, offset, length, StandardCharsets.US_ASCII));
         }
 
         @Override
         public void committed(long zxid) {
-            told.add("committed " + zxid);
+            calls.add("committed " + zxid);
         }
     };
 
     @Test
     void leadsFromTheStartInTheEpochOfTheLastZxid() {
         consensus.start(replica, 0x5_0000_0007L);
-        assertEquals(List.of("LEADING in epoch 5"), told);
+        assertEquals(List.of("LEADING in epoch 5"), calls);
     }
 
     @Test
     void aPartOfAnArrayIsLoggedAsItIs() {
         consensus.start(replica, 0);
         consensus.propose(1, "abcdef".getBytes(StandardCharsets.US_ASCII), 2, 3);
-        assertEquals("log 1: cde", told.get(1));
+        assertEquals("log 1: cde", calls.get(1));
     }
 
     @Test
@@ -53,8 +53,8 @@ class SingleConsensusTest {
         consensus.start(replica, 0);
         consensus.propose(1, new byte[0]);
         consensus.propose(2, new byte[0]);
-        assertEquals(List.of("LEADING in epoch 0", "log 1", "log 2"), told);
+        assertEquals(List.of("LEADING in epoch 0", "log 1", "log 2"), calls);
         consensus.logged(2);
-        assertEquals("committed 2", told.get(3));
+        assertEquals("committed 2", calls.get(3));
     }
 }

@@ -132,9 +132,9 @@ final class Dial {
 
     private void attempt(int target, int leftMillis) {
         try {
-            threads.startLoose(role, () -> tell(outcome(target, leftMillis)));
+            threads.startLoose(role, () -> report(outcome(target, leftMillis)));
         } catch (OutOfMemoryError noThread) {
-            tell(new Outcome(null, new IOException(noThread.getMessage(), noThread), target));
+            report(new Outcome(null, new IOException(noThread.getMessage(), noThread), target));
         }
     }
 
@@ -151,7 +151,7 @@ final class Dial {
     }
 
     /** Reports the result of an attempt, and closes its socket if it is no longer needed. */
-    private synchronized void tell(Outcome outcome) {
+    private synchronized void report(Outcome outcome) {
         boolean taken = !over && outcomes.offer(outcome);
         if (!taken && outcome.socket() != null) {
             Sockets.close(outcome.socket());

@@ -45,9 +45,9 @@ final class ElectionLinks {
     }
 
     private final EnsembleSettings settings;
-    private final PeerAddresses places;
+    private final PeerAddresses peerAddresses;
     private final PeerSockets sockets;
-    private final PeerAuthenticator gate;
+    private final PeerAuthenticator authenticator;
     private final PeerThreads threads;
     private final EventLoop loop;
     private final ServerClock clock;
@@ -66,17 +66,17 @@ final class ElectionLinks {
 
     ElectionLinks(
             EnsembleSettings settings,
-            PeerAddresses places,
+            PeerAddresses peerAddresses,
             PeerSockets sockets,
-            PeerAuthenticator gate,
+            PeerAuthenticator authenticator,
             PeerThreads threads,
             EventLoop loop,
             ServerClock clock,
             Events events) {
         this.settings = settings;
-        this.places = places;
+        this.peerAddresses = peerAddresses;
         this.sockets = sockets;
-        this.gate = gate;
+        this.authenticator = authenticator;
         this.threads = threads;
         this.loop = loop;
         this.clock = clock;
@@ -106,7 +106,7 @@ final class ElectionLinks {
 
     /** Starts connecting to a server. The new link replaces any existing one. */
     void connect(long serverId) {
-        List<Target> targets = places.election(serverId);
+        List<Target> targets = peerAddresses.election(serverId);
         if (!targets.isEmpty() && !dialing.containsKey(serverId)) {
             dial(serverId, targets);
         }
@@ -158,10 +158,10 @@ final class ElectionLinks {
             return;
         }
         try {
-            PeerStream stream = gate.opened(socket, serverId);
+            PeerStream stream = authenticator.opened(socket, serverId);
             // Use a single write, because some servers read the addresses with a single call.
             stream.output().write(greeting());
-            gate.prove(stream, serverId);
+            authenticator.authenticateSelf(stream, serverId);
             if (serverId < settings.serverId()) {
                 established(serverId, stream);
                 return;
@@ -177,7 +177,7 @@ final class ElectionLinks {
 
     private byte[] greeting() {
         List<String> addresses = new ArrayList<>();
-        Member self = places.self();
+        Member self = peerAddresses.self();
         if (self != null) {
             for (Member.Address address : self.addresses()) {
                 String host = address.host().indexOf(':') >= 0 ? "[" + address.host() + "]" : address.host();
@@ -199,11 +199,11 @@ final class ElectionLinks {
 
     private void listen(Socket socket) {
         try {
-            PeerStream stream = gate.accepted(socket);
+            PeerStream stream = authenticator.accepted(socket);
             stream.readTimeoutMillis(settings.silenceMillis());
             ElectionGreeting greeting = read(stream.intake());
             stream.readTimeoutMillis(0);
-            gate.ask(stream);
+            authenticator.authenticatePeer(stream);
             loop.submit(() -> greeted(greeting, stream));
             return;
         } catch (WireFormatException e) {
@@ -260,7 +260,7 @@ final class ElectionLinks {
         if (current != null) {
             current.again();
         } else {
-            List<Target> known = places.election(serverId);
+            List<Target> known = peerAddresses.election(serverId);
             dial(serverId, known.isEmpty() ? claimed(greeting) : known);
         }
     }

@@ -51,8 +51,8 @@ final class EventLoop {
         void released();
     }
 
-    /** Wraps an event that was queued by {@link #ask} and never blocks. */
-    private record Asked(Runnable event) implements Runnable {
+    /** Wraps an event that was queued by {@link #queueRequest} and never blocks. */
+    private record PipelineRequest(Runnable event) implements Runnable {
         @Override
         public void run() {
             event.run();
@@ -78,7 +78,7 @@ final class EventLoop {
      * The thread that is currently in {@link #take}. Not volatile, because a thread reads this field only to check
      * whether it is that thread.
      */
-    private @Nullable Thread taker;
+    private @Nullable Thread takingThread;
 
     private volatile boolean stopped;
 
@@ -127,8 +127,8 @@ final class EventLoop {
     }
 
     /** Queues a non-blocking request from the pipeline. It is processed by {@link #visit} or by any other cycle. */
-    void ask(Runnable event) {
-        events.add(new Asked(event));
+    void queueRequest(Runnable event) {
+        events.add(new PipelineRequest(event));
     }
 
     /**
@@ -138,7 +138,7 @@ final class EventLoop {
      * to another thread.
      */
     void visit() {
-        if (taker != Thread.currentThread() && events.peek() instanceof Asked && begin()) {
+        if (takingThread != Thread.currentThread() && events.peek() instanceof PipelineRequest && begin()) {
             round(next(true), ROUND_EVENTS_MAX, true);
         }
         if (!events.isEmpty()) {
@@ -156,9 +156,9 @@ final class EventLoop {
     void take(Runnable event, BooleanSupplier here) {
         if (begin()) {
             if (events.isEmpty() && here.getAsBoolean()) {
-                taker = Thread.currentThread();
+                takingThread = Thread.currentThread();
                 round(event, 1, false);
-                taker = null;
+                takingThread = null;
                 if (!events.isEmpty() && isFree()) {
                     wake();
                 }
@@ -197,23 +197,23 @@ final class EventLoop {
     }
 
     /** Runs one cycle. The caller must hold the lock, which is released before this method returns. */
-    private void round(@Nullable Runnable first, int eventsMax, boolean askedOnly) {
-        handle(first, eventsMax, askedOnly);
+    private void round(@Nullable Runnable first, int eventsMax, boolean requestsOnly) {
+        handle(first, eventsMax, requestsOnly);
         driven.released();
     }
 
     /** Returns the next event to process, or {@code null}. The caller must hold the lock. */
-    private @Nullable Runnable next(boolean askedOnly) {
-        return askedOnly && !(events.peek() instanceof Asked) ? null : events.poll();
+    private @Nullable Runnable next(boolean requestsOnly) {
+        return requestsOnly && !(events.peek() instanceof PipelineRequest) ? null : events.poll();
     }
 
-    private void handle(@Nullable Runnable first, int eventsMax, boolean askedOnly) {
+    private void handle(@Nullable Runnable first, int eventsMax, boolean requestsOnly) {
         try {
             driven.beginRound(clock.monotonicMillis());
             Runnable event = first;
             for (int count = 1; event != null && !stopped; count++) {
                 event.run();
-                event = count < eventsMax ? next(askedOnly) : null;
+                event = count < eventsMax ? next(requestsOnly) : null;
             }
             driven.endRound();
             long next = driven.nextDeadlineMillis();

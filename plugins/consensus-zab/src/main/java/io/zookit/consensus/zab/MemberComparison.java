@@ -23,18 +23,18 @@ import org.slf4j.LoggerFactory;
 final class MemberComparison {
     private static final Logger LOG = LoggerFactory.getLogger(MemberComparison.class);
 
-    private final PeerAddresses places;
+    private final PeerAddresses peerAddresses;
 
     /** The last configuration text received from each server. */
     private final Map<Long, byte[]> seen = new HashMap<>();
 
-    MemberComparison(PeerAddresses places) {
-        this.places = places;
+    MemberComparison(PeerAddresses peerAddresses) {
+        this.peerAddresses = peerAddresses;
     }
 
     /** Checks the membership in a vote. Votes from non-members are skipped, since they may have any membership. */
     void compare(long serverId, byte @Nullable [] config) {
-        Membership ours = places.standing().membership();
+        Membership ours = peerAddresses.standing().membership();
         if (config == null || ours.member(serverId) == null || Arrays.equals(config, seen.put(serverId, config))) {
             return;
         }

@@ -32,7 +32,7 @@ final class PeerAuthenticator {
     private static final int HANDSHAKE = 22;
 
     private final PeerAuthSettings settings;
-    private final PeerAddresses places;
+    private final PeerAddresses peerAddresses;
     private final int answerMillis;
     private final @Nullable PeerTls tls;
     private final @Nullable PeerSasl sasl;
@@ -41,13 +41,13 @@ final class PeerAuthenticator {
 
     private PeerAuthenticator(
             PeerAuthSettings settings,
-            PeerAddresses places,
+            PeerAddresses peerAddresses,
             int answerMillis,
             @Nullable PeerTls tls,
             @Nullable PeerSasl sasl,
             ConnectionFailures failures) {
         this.settings = settings;
-        this.places = places;
+        this.peerAddresses = peerAddresses;
         this.answerMillis = answerMillis;
         this.tls = tls;
         this.sasl = sasl;
@@ -60,12 +60,12 @@ final class PeerAuthenticator {
      * @param answerMillis the timeout for each response from the peer
      * @throws io.zookit.spi.SettingException if the settings or files are invalid
      */
-    static PeerAuthenticator of(PluginContext context, PeerAddresses places, int answerMillis) {
+    static PeerAuthenticator of(PluginContext context, PeerAddresses peerAddresses, int answerMillis) {
         PeerAuthSettings settings = PeerAuthSettings.read(context.settings());
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
         return new PeerAuthenticator(
                 settings,
-                places,
+                peerAddresses,
                 answerMillis,
                 tls,
                 settings.sasl().map(found -> PeerSasl.open(found, context)).orElse(null),
@@ -74,7 +74,7 @@ final class PeerAuthenticator {
 
     /** Returns why other members will reject this server's certificate; empty if they will accept it. */
     Optional<String> nameMismatch() {
-        return tls == null ? Optional.empty() : tls.nameMismatch(places.ownHosts());
+        return tls == null ? Optional.empty() : tls.nameMismatch(peerAddresses.ownHosts());
     }
 
     /** Starts monitoring the key and certificate files. */
@@ -92,7 +92,7 @@ final class PeerAuthenticator {
                 if (settings.takesChanges()) {
                     files.refresh();
                 } else {
-                    files.tellOfEnd();
+                    files.warnIfExpiring();
                 }
             }
         } catch (InterruptedException e) {
@@ -138,14 +138,14 @@ final class PeerAuthenticator {
         String other = "server " + serverId;
         socket.setSoTimeout(answerMillis);
         try {
-            SSLSocket secure = tls.dialed(socket, places.hosts(serverId));
+            SSLSocket secure = tls.dialed(socket, peerAddresses.hosts(serverId));
             secure.setSoTimeout(0);
             // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
             // side, so a rejection appears only at the first read.
             return new PeerStream(
                     socket, secure, new PeerInputBuffer(new Judged(secure.getInputStream(), socket, other)));
         } catch (IOException refused) {
-            throw told(socket, other, refused);
+            throw reportFailure(socket, other, refused);
         }
     }
 
@@ -164,7 +164,7 @@ final class PeerAuthenticator {
             if (!settings.takesPlain()) {
                 String reason = "the peer does not use TLS. If the peer is a member, set sslQuorum=true on the"
                         + " peer; during a migration to TLS, set portUnification=true on this server";
-                failures.tell(socket.getRemoteSocketAddress(), reason);
+                failures.report(socket.getRemoteSocketAddress(), reason);
                 throw new IOException(reason);
             }
             socket.setSoTimeout(0);
@@ -174,57 +174,57 @@ final class PeerAuthenticator {
         try {
             byte[] begun = new byte[intake.unread().remaining()];
             intake.unread().get(begun);
-            SSLSocket secure = tls.accepted(socket, begun, places.hosts());
+            SSLSocket secure = tls.accepted(socket, begun, peerAddresses.hosts());
             secure.setSoTimeout(0);
             return new PeerStream(socket, secure, new PeerInputBuffer(secure.getInputStream()));
         } catch (IOException refused) {
-            throw told(socket, "the other server", refused);
+            throw reportFailure(socket, "the other server", refused);
         }
     }
 
     /** Authenticates this server with SASL on an outgoing connection, if configured. */
-    void prove(PeerStream stream, long serverId) throws IOException {
+    void authenticateSelf(PeerStream stream, long serverId) throws IOException {
         PeerSasl here = sasl;
         if (here == null) {
             return;
         }
-        List<String> hosts = places.hosts(serverId);
+        List<String> hosts = peerAddresses.hosts(serverId);
         stream.readTimeoutMillis(answerMillis);
         try {
-            here.prove(stream, hosts.get(0));
+            here.authenticateSelf(stream, hosts.get(0));
         } catch (SaslException refused) {
-            throw told(stream, "server " + serverId, refused);
+            throw reportFailure(stream, "server " + serverId, refused);
         }
         stream.readTimeoutMillis(0);
     }
 
     /** Authenticates the peer of an incoming connection with SASL, if configured. */
-    void ask(PeerStream stream) throws IOException {
+    void authenticatePeer(PeerStream stream) throws IOException {
         PeerSasl here = sasl;
         if (here == null) {
             return;
         }
         stream.readTimeoutMillis(answerMillis);
         try {
-            here.ask(stream, places.hosts());
+            here.authenticatePeer(stream, peerAddresses.hosts());
         } catch (SaslException refused) {
-            throw told(stream, "the other server", refused);
+            throw reportFailure(stream, "the other server", refused);
         }
         stream.readTimeoutMillis(0);
     }
 
-    private IOException told(PeerStream stream, String other, SaslException refused) {
+    private IOException reportFailure(PeerStream stream, String other, SaslException refused) {
         String reason = "the login of " + other + " has failed: " + SaslFailure.reason(refused);
         if (closed.getCount() > 0) {
-            failures.tell("SASL", stream.peer(), reason);
+            failures.report("SASL", stream.peer(), reason);
         }
         return new IOException(reason, refused);
     }
 
-    private IOException told(Socket socket, String other, IOException refused) {
+    private IOException reportFailure(Socket socket, String other, IOException refused) {
         String reason = HandshakeFailure.reason(refused, other, PeerTls.PREFIX);
         if (closed.getCount() > 0) {
-            failures.tell(socket.getRemoteSocketAddress(), reason);
+            failures.report(socket.getRemoteSocketAddress(), reason);
         }
         return new IOException(reason, refused);
     }
@@ -248,7 +248,7 @@ final class PeerAuthenticator {
                 accepted = true;
                 return count;
             } catch (SSLException refused) {
-                throw accepted || socket.isClosed() ? refused : told(socket, other, refused);
+                throw accepted || socket.isClosed() ? refused : reportFailure(socket, other, refused);
             }
         }
     }

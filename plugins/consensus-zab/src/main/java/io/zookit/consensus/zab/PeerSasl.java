@@ -107,7 +107,7 @@ final class PeerSasl {
      * @param host the peer's host
      * @throws SaslException if the peer rejects this server or is not the expected server
      */
-    void prove(PeerStream stream, String host) throws IOException {
+    void authenticateSelf(PeerStream stream, String host) throws IOException {
         if (!settings.proves()) {
             return;
         }
@@ -133,7 +133,7 @@ final class PeerSasl {
      * @param hosts the members' hosts; a Kerberos principal must belong to one of them
      * @throws IOException if the connection fails, or if authentication is required and fails
      */
-    void ask(PeerStream stream, Collection<String> hosts) throws IOException {
+    void authenticatePeer(PeerStream stream, Collection<String> hosts) throws IOException {
         try {
             if (!begins(stream)) {
                 if (settings.demands()) {

@@ -20,7 +20,7 @@ final class PeerStream implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerStream.class);
 
     private final Socket socket;
-    private final Socket carrier;
+    private final Socket dataSocket;
     private final PeerInputBuffer intake;
     private final OutputStream output;
     private final @Nullable NonBlockingChannel channel;
@@ -29,20 +29,20 @@ final class PeerStream implements Closeable {
      * Creates a blocking stream.
      *
      * @param socket the TCP socket
-     * @param carrier the TLS socket layered on the TCP socket, or the TCP socket itself for plaintext
-     * @param intake the bytes read so far, followed by the carrier's input
+     * @param dataSocket the TLS socket layered on the TCP socket, or the TCP socket itself for plaintext
+     * @param intake the bytes read so far, followed by the data socket's input
      */
-    PeerStream(Socket socket, Socket carrier, PeerInputBuffer intake) throws IOException {
+    PeerStream(Socket socket, Socket dataSocket, PeerInputBuffer intake) throws IOException {
         this.socket = socket;
-        this.carrier = carrier;
+        this.dataSocket = dataSocket;
         this.intake = intake;
-        this.output = carrier.getOutputStream();
+        this.output = dataSocket.getOutputStream();
         this.channel = null;
     }
 
     private PeerStream(Socket socket, NonBlockingChannel channel, PeerInputBuffer intake) {
         this.socket = socket;
-        this.carrier = socket;
+        this.dataSocket = socket;
         this.intake = intake;
         this.output = channel.output();
         this.channel = channel;
@@ -59,7 +59,7 @@ final class PeerStream implements Closeable {
      */
     PeerStream prompt() throws IOException {
         SocketChannel system = socket.getChannel();
-        if (carrier != socket || system == null) {
+        if (dataSocket != socket || system == null) {
             return this;
         }
         NonBlockingChannel opened = new NonBlockingChannel(system);
@@ -100,7 +100,7 @@ final class PeerStream implements Closeable {
     /** Sets the timeout for later reads; 0 means no timeout. */
     void readTimeoutMillis(int millis) throws IOException {
         if (channel == null) {
-            carrier.setSoTimeout(millis);
+            dataSocket.setSoTimeout(millis);
         } else {
             channel.readTimeoutMillis(millis);
         }
@@ -108,7 +108,7 @@ final class PeerStream implements Closeable {
 
     /** Shuts down the output, which the peer sees as the end of the stream. */
     void endOutput() throws IOException {
-        carrier.shutdownOutput();
+        dataSocket.shutdownOutput();
     }
 
     /**
@@ -120,7 +120,7 @@ final class PeerStream implements Closeable {
      */
     void finish(int patienceMillis) {
         try {
-            if (carrier != socket) {
+            if (dataSocket != socket) {
                 endOutput();
                 readTimeoutMillis(patienceMillis);
                 while (true) {

@@ -98,7 +98,7 @@ final class PortListener {
                             + " this server's server line");
                     return null;
                 }
-                failures.tellOfPort(wanted, "the " + what + " port cannot be opened yet: " + e.getMessage());
+                failures.reportPortFailure(wanted, "the " + what + " port cannot be opened yet: " + e.getMessage());
             }
             if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return null;
@@ -108,12 +108,12 @@ final class PortListener {
 
     /** Resolves the address, retrying until the listener is closed, because DNS may become available after startup. */
     private @Nullable InetSocketAddress resolved() throws InterruptedException {
-        for (boolean said = false; ; said = true) {
+        for (boolean logged = false; ; logged = true) {
             InetSocketAddress wanted = address.get();
             if (!wanted.isUnresolved()) {
                 return wanted;
             }
-            if (!said) {
+            if (!logged) {
                 LOG.warn(
                         "Cannot resolve the host name {} in this server's own server line, so the {} port"
                                 + " is not open yet; retrying every second",
@@ -152,7 +152,7 @@ final class PortListener {
                     Sockets.close(socket);
                 }
                 if (!isClosed()) {
-                    failures.tellOfPort(bound.getLocalSocketAddress(), what + " port: " + e.getMessage());
+                    failures.reportPortFailure(bound.getLocalSocketAddress(), what + " port: " + e.getMessage());
                 }
                 closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
             }

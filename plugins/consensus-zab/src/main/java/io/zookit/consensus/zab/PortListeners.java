@@ -38,7 +38,7 @@ final class PortListeners {
     }
 
     private final EnsembleSettings settings;
-    private final PeerAddresses places;
+    private final PeerAddresses peerAddresses;
     private final PeerSockets sockets;
     private final Optional<String> openness;
     private final PeerThreads threads;
@@ -54,13 +54,13 @@ final class PortListeners {
      */
     PortListeners(
             EnsembleSettings settings,
-            PeerAddresses places,
+            PeerAddresses peerAddresses,
             PeerSockets sockets,
             Optional<String> openness,
             PeerThreads threads,
             ConnectionFailures failures) {
         this.settings = settings;
-        this.places = places;
+        this.peerAddresses = peerAddresses;
         this.sockets = sockets;
         this.openness = openness;
         this.threads = threads;
@@ -77,7 +77,7 @@ final class PortListeners {
      */
     synchronized void listen(
             String what, ToIntFunction<Member.Address> port, Consumer<Socket> accepted, Consumer<String> failed) {
-        Set<Target> wanted = places.listening(port);
+        Set<Target> wanted = peerAddresses.listening(port);
         open.entrySet().removeIf(each -> {
             boolean elsewhere = each.getKey().what().equals(what)
                     && !wanted.contains(each.getKey().target());

@@ -43,7 +43,7 @@ final class QuorumLink implements TransferLink {
     /**
      * Passes the consumer of a snapshot stream to the reader thread, which waits for the consumer after a SNAP packet.
      */
-    private final LinkedBlockingQueue<Incoming> takers = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<Incoming> streamConsumers = new LinkedBlockingQueue<>();
 
     /** Released by {@link #proceed} to let the reader finish a snapshot. */
     private final Semaphore done = new Semaphore(0);
@@ -178,7 +178,7 @@ final class QuorumLink implements TransferLink {
                 }
                 if (packets.endWithSnapshot()) {
                     rest.run();
-                    takeStream(takers.take());
+                    takeStream(streamConsumers.take());
                 } else if (!packets.isFull()) {
                     rest.run();
                     intake.more();
@@ -192,7 +192,7 @@ final class QuorumLink implements TransferLink {
             Thread.currentThread().interrupt();
         } finally {
             close();
-            endTakers();
+            abandonStreamConsumers();
         }
     }
 
@@ -207,40 +207,40 @@ final class QuorumLink implements TransferLink {
         arrived.accept(packets);
     }
 
-    private void takeStream(Incoming taker) throws IOException {
+    private void takeStream(Incoming streamConsumer) throws IOException {
         boolean ended = false;
         try {
             if (!closed) {
                 stream.readTimeoutMillis(standstillMillis);
-                while (!taker.take(intake.unread())) {
+                while (!streamConsumer.take(intake.unread())) {
                     intake.more();
                 }
                 awaitProceed();
-                taker.end();
+                streamConsumer.end();
                 ended = true;
                 stream.readTimeoutMillis(0);
             }
         } finally {
             if (!ended) {
-                taker.abandoned();
+                streamConsumer.abandoned();
             }
         }
     }
 
-    private synchronized void endTakers() {
+    private synchronized void abandonStreamConsumers() {
         readerEnded = true;
-        for (Incoming taker : takers) {
-            taker.abandoned();
+        for (Incoming streamConsumer : streamConsumers) {
+            streamConsumer.abandoned();
         }
-        takers.clear();
+        streamConsumers.clear();
     }
 
     @Override
-    public synchronized void receive(Incoming taker) {
+    public synchronized void receive(Incoming streamConsumer) {
         if (readerEnded) {
-            taker.abandoned();
+            streamConsumer.abandoned();
         } else {
-            takers.add(taker);
+            streamConsumers.add(streamConsumer);
         }
     }
 
@@ -290,7 +290,7 @@ final class QuorumLink implements TransferLink {
             permits.release(ARRIVED_KILOBYTES_MAX);
             done.release();
             output.close();
-            takers.add(new Discarding());
+            streamConsumers.add(new Discarding());
         }
     }
 

@@ -53,9 +53,9 @@ final class QuorumLinks {
     }
 
     private final EnsembleSettings settings;
-    private final PeerAddresses places;
+    private final PeerAddresses peerAddresses;
     private final PeerSockets sockets;
-    private final PeerAuthenticator gate;
+    private final PeerAuthenticator authenticator;
     private final PeerThreads threads;
     private final EventLoop loop;
     private final Events events;
@@ -76,17 +76,17 @@ final class QuorumLinks {
 
     QuorumLinks(
             EnsembleSettings settings,
-            PeerAddresses places,
+            PeerAddresses peerAddresses,
             PeerSockets sockets,
-            PeerAuthenticator gate,
+            PeerAuthenticator authenticator,
             PeerThreads threads,
             EventLoop loop,
             ServerClock clock,
             Events events) {
         this.settings = settings;
-        this.places = places;
+        this.peerAddresses = peerAddresses;
         this.sockets = sockets;
-        this.gate = gate;
+        this.authenticator = authenticator;
         this.threads = threads;
         this.loop = loop;
         this.clock = clock;
@@ -128,12 +128,12 @@ final class QuorumLinks {
 
     /** Starts connecting to a server's quorum port. Success or failure is reported as an event. */
     void connect(long name, long serverId) {
-        connect(name, serverId, places.quorum(serverId));
+        connect(name, serverId, peerAddresses.quorum(serverId));
     }
 
     /** Starts connecting to the port on which a follower serves observers. */
     void connectObserverMaster(long name, long serverId) {
-        connect(name, serverId, places.observerMaster(serverId));
+        connect(name, serverId, peerAddresses.observerMaster(serverId));
     }
 
     private void connect(long name, long serverId, List<Target> targets) {
@@ -152,8 +152,8 @@ final class QuorumLinks {
         try {
             socket = dial.open();
             hold(socket);
-            PeerStream stream = gate.opened(socket, serverId);
-            gate.prove(stream, serverId);
+            PeerStream stream = authenticator.opened(socket, serverId);
+            authenticator.authenticateSelf(stream, serverId);
             arrive(stream, () -> dialed(name, stream));
         } catch (IOException e) {
             if (socket != null) {
@@ -203,7 +203,7 @@ final class QuorumLinks {
 
     /** Handles an incoming connection. Called on the listener thread. */
     void accepted(Socket socket) {
-        if (gate.isOpen()) {
+        if (authenticator.isOpen()) {
             admit(socket);
         } else if (newcomers.add(socket)) {
             threads.start("quorum-greeting", () -> admit(socket));
@@ -212,8 +212,8 @@ final class QuorumLinks {
 
     private void admit(Socket socket) {
         try {
-            PeerStream stream = gate.accepted(socket);
-            gate.ask(stream);
+            PeerStream stream = authenticator.accepted(socket);
+            authenticator.authenticatePeer(stream);
             arrive(stream, () -> admitted(stream));
         } catch (IOException e) {
             LOG.debug("Quorum connection from {} failed: {}", socket.getRemoteSocketAddress(), e.getMessage());

@@ -23,7 +23,7 @@ final class ServerRequests implements Executor {
     @Override
     public void execute(Runnable event) {
         if (reportsRoundEnds) {
-            loop.ask(event);
+            loop.queueRequest(event);
             waiting++;
         } else {
             loop.submit(event);

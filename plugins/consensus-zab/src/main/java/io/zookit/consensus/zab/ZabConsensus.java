@@ -36,7 +36,7 @@ final class ZabConsensus implements EnsembleConsensus {
     private final PluginContext context;
     private final EnsembleSettings settings;
     private final PeerThreads threads;
-    private final PeerAuthenticator gate;
+    private final PeerAuthenticator authenticator;
     private final EventLoop loop;
     private final ServerRequests requests;
     private final ElectionLinks elections;
@@ -54,20 +54,20 @@ final class ZabConsensus implements EnsembleConsensus {
         this.loop = new EventLoop(context.clock(), new Rounds(), this::bug);
         this.requests = new ServerRequests(loop);
         LatestMembershipStatus standing = new LatestMembershipStatus(settings.membership());
-        PeerAddresses places = new PeerAddresses(settings, standing);
-        this.comparison = new MemberComparison(places);
-        this.gate = PeerAuthenticator.of(context, places, settings.connectTimeoutMillis());
+        PeerAddresses peerAddresses = new PeerAddresses(settings, standing);
+        this.comparison = new MemberComparison(peerAddresses);
+        this.authenticator = PeerAuthenticator.of(context, peerAddresses, settings.connectTimeoutMillis());
         this.listeners = new PortListeners(
                 settings,
-                places,
+                peerAddresses,
                 sockets,
-                gate.openness(),
+                authenticator.openness(),
                 threads,
                 new ConnectionFailures(context.clock()::monotonicNanos));
         this.elections = new ElectionLinks(
-                settings, places, sockets, gate, threads, loop, context.clock(), new ElectionEvents());
+                settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), new ElectionEvents());
         this.quorum =
-                new QuorumLinks(settings, places, sockets, gate, threads, loop, context.clock(), new QuorumEvents());
+                new QuorumLinks(settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), new QuorumEvents());
         MemberParts parts = new MemberParts(
                 new PeerLinks(elections, quorum),
                 loop::submit,
@@ -89,13 +89,13 @@ final class ZabConsensus implements EnsembleConsensus {
         }
         loopThread = context.threads("consensus").newThread(loop::run);
         loopThread.start();
-        gate.start(threads);
+        authenticator.start(threads);
         listen(reason -> member.submit(node -> node.failed(reason)));
     }
 
     @Override
     public List<String> joinProblems() {
-        return gate.nameMismatch().stream().toList();
+        return authenticator.nameMismatch().stream().toList();
     }
 
     private void listen(Consumer<String> failed) {
@@ -123,7 +123,7 @@ final class ZabConsensus implements EnsembleConsensus {
     public void logged(long zxid) {
         // Run the node on the log thread only if no later append is pending. Otherwise the node could block on a full
         // log queue, which only the log thread drains.
-        loop.take(() -> member.tell(node -> node.appended(zxid)), () -> member.isNewest(zxid));
+        loop.take(() -> member.dispatch(node -> node.appended(zxid)), () -> member.isNewest(zxid));
     }
 
     @Override
@@ -187,13 +187,13 @@ final class ZabConsensus implements EnsembleConsensus {
     }
 
     @Override
-    public void facts(Consumer<EnsembleFacts> taker) {
-        member.facts(taker);
+    public void facts(Consumer<EnsembleFacts> consumer) {
+        member.facts(consumer);
     }
 
     @Override
-    public void observers(boolean reset, Consumer<List<ObserverFacts>> taker) {
-        member.submit(node -> taker.accept(quorum.observers(node.syncedObservers(), reset)));
+    public void observers(boolean reset, Consumer<List<ObserverFacts>> consumer) {
+        member.submit(node -> consumer.accept(quorum.observers(node.syncedObservers(), reset)));
     }
 
     @Override
@@ -228,7 +228,7 @@ final class ZabConsensus implements EnsembleConsensus {
     @Override
     public void close() {
         listeners.close();
-        gate.close();
+        authenticator.close();
         loop.stop();
         Thread thread = loopThread;
         if (thread != null) {
@@ -322,18 +322,18 @@ final class ZabConsensus implements EnsembleConsensus {
     private final class ElectionEvents implements ElectionLinks.Events {
         @Override
         public void up(long serverId) {
-            member.tell(node -> node.electionLinkUp(serverId));
+            member.dispatch(node -> node.electionLinkUp(serverId));
         }
 
         @Override
         public void down(long serverId) {
-            member.tell(node -> node.electionLinkDown(serverId));
+            member.dispatch(node -> node.electionLinkDown(serverId));
         }
 
         @Override
         public void vote(long serverId, ElectionNotification vote) {
             comparison.compare(serverId, vote.config());
-            member.tell(node -> node.voteReceived(serverId, vote));
+            member.dispatch(node -> node.voteReceived(serverId, vote));
         }
     }
 
@@ -341,12 +341,12 @@ final class ZabConsensus implements EnsembleConsensus {
     private final class QuorumEvents implements QuorumLinks.Events {
         @Override
         public void learnerUp(long link) {
-            member.tell(node -> node.learnerLinkUp(link));
+            member.dispatch(node -> node.learnerLinkUp(link));
         }
 
         @Override
         public void leaderUp(long link) {
-            member.tell(node -> node.leaderLinkUp(link));
+            member.dispatch(node -> node.leaderLinkUp(link));
         }
 
         @Override

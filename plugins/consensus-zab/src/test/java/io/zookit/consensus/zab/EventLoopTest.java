@@ -111,15 +111,15 @@ class EventLoopTest implements EventLoop.Driven {
     @Test
     void aThreadThatHasTakenItsOwnEventTakesNoOthersOnTheWay() throws Exception {
         Thread here = Thread.currentThread();
-        AtomicBoolean asked = new AtomicBoolean();
+        AtomicBoolean requested = new AtomicBoolean();
         atRelease = () -> {
-            if (Thread.currentThread() == here && !asked.getAndSet(true)) {
-                loop.ask(this::note);
+            if (Thread.currentThread() == here && !requested.getAndSet(true)) {
+                loop.queueRequest(this::note);
                 loop.visit();
             }
         };
         // The loop's own thread may still be at the end of its first round, and would take the event then.
-        while (!asked.get()) {
+        while (!requested.get()) {
             CountDownLatch taken = new CountDownLatch(1);
             loop.take(taken::countDown, () -> true);
             // Without this the events would keep that thread busy, for as long as there are more.
@@ -132,11 +132,11 @@ class EventLoopTest implements EventLoop.Driven {
     @Test
     void threadServingClientsRunsOnlyServerRequests() throws Exception {
         do {
-            loop.ask(this::note);
+            loop.queueRequest(this::note);
             loop.visit();
         } while (took.take() == own);
         loop.add(this::note);
-        loop.ask(this::note);
+        loop.queueRequest(this::note);
         loop.visit();
         assertSame(own, took.take());
         assertSame(own, took.take());

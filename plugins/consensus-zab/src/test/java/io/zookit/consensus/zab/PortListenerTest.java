@@ -36,14 +36,14 @@ class PortListenerTest {
     }
 
     private PortListener listener(
-            PeerSockets sockets, Supplier<InetSocketAddress> address, int triesMax, Consumer<Socket> taker) {
+            PeerSockets sockets, Supplier<InetSocketAddress> address, int triesMax, Consumer<Socket> consumer) {
         return new PortListener(
                 "election",
                 Optional.empty(),
                 sockets,
                 address,
                 triesMax,
-                taker,
+                consumer,
                 failure::complete,
                 new ConnectionFailures(System::nanoTime));
     }
@@ -79,9 +79,9 @@ class PortListenerTest {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = (InetSocketAddress) socket.getLocalSocketAddress();
         }
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger lookups = new AtomicInteger();
         PortListener listener = listener(
-                () -> asked.incrementAndGet() == 1
+                () -> lookups.incrementAndGet() == 1
                         ? InetSocketAddress.createUnresolved("later.example", free.getPort())
                         : free,
                 1);
@@ -97,7 +97,7 @@ class PortListenerTest {
     @Test
     void aLinkForWhichThereIsNoThreadIsClosedAndTheNextOneIsTaken() throws Exception {
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
-        PeerSockets telling = new PeerSockets() {
+        PeerSockets reportingSockets = new PeerSockets() {
             @Override
             public ServerSocket listen(InetSocketAddress address) throws IOException {
                 ServerSocket server = PeerSockets.plain().listen(address);
@@ -111,7 +111,7 @@ class PortListenerTest {
             }
         };
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        PortListener listener = listener(telling, () -> any, 1, socket -> {
+        PortListener listener = listener(reportingSockets, () -> any, 1, socket -> {
             if (accepted.incrementAndGet() == 1) {
                 throw new OutOfMemoryError("unable to create native thread, as a test wants it");
             }

@@ -38,12 +38,12 @@ class ReconfigurationTest {
         return ensemble("participant", "participant", "participant").startAll();
     }
 
-    private static MembershipAnswer ask(TestEnsemble ensemble, @Nullable String joining, @Nullable String leaving) {
+    private static MembershipAnswer requestChange(TestEnsemble ensemble, @Nullable String joining, @Nullable String leaving) {
         return ensemble.server(ensemble.leader()).reconfigure(new MembershipRequest(joining, leaving, null, -1));
     }
 
     private static void change(TestEnsemble ensemble, @Nullable String joining, @Nullable String leaving) {
-        assertInstanceOf(MembershipAnswer.Proposable.class, ask(ensemble, joining, leaving));
+        assertInstanceOf(MembershipAnswer.Proposable.class, requestChange(ensemble, joining, leaving));
     }
 
     private static ErrorCode refusal(MembershipAnswer answer) {
@@ -151,14 +151,14 @@ class ReconfigurationTest {
             assertEquals(
                     ErrorCode.NEW_CONFIG_NO_QUORUM,
                     refusal(ensemble.server(ensemble.leader()).reconfigure(others)));
-            assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(ask(ensemble, "nonsense", null)));
-            assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(ask(ensemble, null, "1,2")));
+            assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(requestChange(ensemble, "nonsense", null)));
+            assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(requestChange(ensemble, null, "1,2")));
             TinyServer leader = ensemble.server(ensemble.leader());
             assertEquals(
                     ErrorCode.BAD_VERSION, refusal(leader.reconfigure(new MembershipRequest(null, null, null, 12345))));
             // The second one comes while the first is under way, or after it: never together.
             change(ensemble, null, null);
-            MembershipAnswer second = ask(ensemble, null, null);
+            MembershipAnswer second = requestChange(ensemble, null, null);
             assertTrue(
                     second instanceof MembershipAnswer.Proposable || refusal(second) == ErrorCode.RECONFIG_IN_PROGRESS);
             ensemble.createEverywhere("/b");
@@ -171,7 +171,7 @@ class ReconfigurationTest {
                         new MemoryStorageProvider(), directory, "participant", "participant", "participant")
                 .startAll()) {
             ensemble.createEverywhere("/a");
-            assertEquals(ErrorCode.RECONFIG_DISABLED, refusal(ask(ensemble, null, null)));
+            assertEquals(ErrorCode.RECONFIG_DISABLED, refusal(requestChange(ensemble, null, null)));
             assertEquals(0, members(ensemble.server(1)).version());
         }
     }

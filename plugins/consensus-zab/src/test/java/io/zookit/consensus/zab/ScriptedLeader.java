@@ -52,7 +52,7 @@ final class ScriptedLeader implements AutoCloseable {
             out = new PacketOutput(learner.getOutputStream());
         }
         await(QuorumMessage.FollowerInfo.class);
-        say(new QuorumMessage.LeaderInfo(epoch + 1, LearnerInfo.PROTOCOL_VERSION));
+        send(new QuorumMessage.LeaderInfo(epoch + 1, LearnerInfo.PROTOCOL_VERSION));
         await(QuorumMessage.AckEpoch.class);
     }
 
@@ -84,14 +84,14 @@ final class ScriptedLeader implements AutoCloseable {
         }
     }
 
-    void say(QuorumMessage message) throws IOException {
+    void send(QuorumMessage message) throws IOException {
         out.write(message);
         out.flush();
     }
 
     /** Sends the state of an ensemble to which no client has ever written. */
     void sendUnwrittenState(long zxid, String members) throws IOException {
-        say(new QuorumMessage.Snap(zxid));
+        send(new QuorumMessage.Snap(zxid));
         try (Storage storage =
                 new MemoryStorageProvider().create(new ServerSurroundings(Path.of("leader"), Map.of()))) {
             storage.open();

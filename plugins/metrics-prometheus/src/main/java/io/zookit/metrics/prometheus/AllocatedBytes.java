@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class AllocatedBytes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AllocatedBytes.class);
 
-    private final NotificationListener listener = (notification, unused) -> heard(notification);
+    private final NotificationListener listener = (notification, unused) -> onNotification(notification);
     private final List<NotificationEmitter> collectors = new ArrayList<>();
     // Guarded by this.
     private final Map<String, Long> allocated = new TreeMap<>();
@@ -52,7 +52,7 @@ final class AllocatedBytes implements AutoCloseable {
         collectors.clear();
     }
 
-    private void heard(Notification notification) {
+    private void onNotification(Notification notification) {
         if (notification.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)) {
             GcInfo collection = GarbageCollectionNotificationInfo.from((CompositeData) notification.getUserData())
                     .getGcInfo();

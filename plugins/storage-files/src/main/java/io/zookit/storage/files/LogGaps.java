@@ -22,7 +22,7 @@ final class LogGaps {
      * The search stops opening older files after it has scanned this many bytes. A learner that is further behind
      * should receive a snapshot instead of the log.
      */
-    private static final long LOOK_BACK_BYTES = 256L << 20;
+    private static final long SCAN_BYTES_MAX = 256L << 20;
 
     private final DiskCalls disk;
     private final LogLinks links;
@@ -51,7 +51,7 @@ final class LogGaps {
     long unbrokenFrom(List<LogFile> files) {
         long from = 0;
         long bytes = 0;
-        for (int i = files.size() - 1; i >= 0 && bytes < LOOK_BACK_BYTES; i--) {
+        for (int i = files.size() - 1; i >= 0 && bytes < SCAN_BYTES_MAX; i--) {
             Span span;
             try {
                 span = read(files.get(i));

@@ -140,8 +140,8 @@ final class LogRecovery {
      * Truncates a file. The header field that records how far the file is synced is updated first; in the opposite
      * order, a crash between the two steps could leave a file that appears corrupt.
      */
-    static void cut(DiskFile file, long end, boolean sayItIsSynced) throws IOException {
-        if (sayItIsSynced) {
+    static void cut(DiskFile file, long end, boolean updateSyncedOffset) throws IOException {
+        if (updateSyncedOffset) {
             file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
             file.force();
         }

@@ -170,12 +170,12 @@ class LogIndexTest {
         for (int megabyte = 1; megabyte <= megabytes; megabyte++) {
             index.note(megabyte, 16L + (long) megabyte * MEGABYTE);
         }
-        Set<LogIndex.Place> places = new HashSet<>();
+        Set<LogIndex.Place> indexed = new HashSet<>();
         for (int zxid = 1; zxid <= megabytes; zxid++) {
             LogIndex.Place place = index.placeFor(zxid);
             assertTrue(zxid - place.zxid() <= 1 + zxid / 4_000, "what follows " + zxid + " is far from " + place);
-            places.add(place);
+            indexed.add(place);
         }
-        assertTrue(places.size() < 30_000, places.size() + " places in a file of a terabyte");
+        assertTrue(indexed.size() < 30_000, indexed.size() + " places in a file of a terabyte");
     }
 }

@@ -23,6 +23,6 @@ final class AcceptFailures extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        failures.tellOfPort(context.channel().localAddress(), String.valueOf(cause.getMessage()));
+        failures.reportPortFailure(context.channel().localAddress(), String.valueOf(cause.getMessage()));
     }
 }

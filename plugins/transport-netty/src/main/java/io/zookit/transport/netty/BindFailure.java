@@ -21,17 +21,17 @@ final class BindFailure {
         if (address.isUnresolved()) {
             return "the host name cannot be resolved. Correct clientPortAddress or the DNS configuration.";
         }
-        String said = String.valueOf(reason.getMessage());
+        String message = String.valueOf(reason.getMessage());
         if (isInUse(reason)) {
             return "the port is in use. Stop the process that listens there, or choose another port.";
         }
-        if (said.contains("Cannot assign")) {
+        if (message.contains("Cannot assign")) {
             return "the address does not belong to this machine. Correct clientPortAddress, or remove the setting to"
                     + " listen on all addresses.";
         }
-        if (said.contains("ermission denied")) {
+        if (message.contains("ermission denied")) {
             return "permission denied. Choose a port above 1023, or grant the permission to bind privileged ports.";
         }
-        return said + ". Check clientPort and clientPortAddress.";
+        return message + ". Check clientPort and clientPortAddress.";
     }
 }

@@ -90,7 +90,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
                     context.pipeline().get(SslHandler.class).engine().getSession();
             with.identified(certificates(session));
         } else if (encryption != null && failure instanceof SSLException) {
-            encryption.failures().tell(with.peer().remoteAddress(), HandshakeFailure.reason(failure));
+            encryption.failures().report(with.peer().remoteAddress(), HandshakeFailure.reason(failure));
         }
     }
 

@@ -51,7 +51,7 @@ final class Encryption implements Executor {
         this.handshakesMax = handshakesMax == 0 ? Integer.MAX_VALUE : handshakesMax;
         this.tls = tls;
         this.firstByteMillis = firstByteMillis;
-        int count = tls.asksElsewhere()
+        int count = tls.mayBlockOnRemoteServers()
                 ? WAITING_THREADS
                 : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         // Each connection has at most one task at a time, so the connection limit also bounds the queue.
@@ -133,9 +133,9 @@ final class Encryption implements Executor {
      *
      * @param takesChanges whether to reload changed files
      */
-    void look(boolean takesChanges) {
+    void checkFiles(boolean takesChanges) {
         try {
-            execute(takesChanges ? tls::refresh : tls::tellOfEnd);
+            execute(takesChanges ? tls::refresh : tls::warnIfExpiring);
         } catch (OutOfMemoryError noThread) {
             LOG.warn(
                     "Skipping this check of the TLS files for changes: cannot start a thread: {}",

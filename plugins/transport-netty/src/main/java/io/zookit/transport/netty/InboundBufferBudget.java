@@ -18,12 +18,12 @@ final class InboundBufferBudget {
     /** Number of connections that may finish a request while the budget is exhausted. */
     private static final int FINISHING_MAX = 4;
     /** Time after which a connection that was allowed to finish its request is closed if it has sent nothing. */
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long STALL_NANOS = 5_000_000_000L;
     /**
      * Number of periodic checks without progress that are also required before a connection is closed. This keeps a
      * stall of the event loop from being mistaken for an idle client.
      */
-    private static final int PATIENCE_LOOKS = 50;
+    private static final int STALL_CHECKS = 50;
 
     private final long bytesMax;
     private final LongSupplier clockNanos;
@@ -48,7 +48,7 @@ final class InboundBufferBudget {
         long receivedBytes();
 
         /** Signals that memory may be available, so the connection should try again. */
-        void askAgain();
+        void retryRead();
 
         /** Closes the connection because it makes no progress while others are waiting. */
         void giveUp();
@@ -58,7 +58,7 @@ final class InboundBufferBudget {
      * The progress of a connection that is finishing a request: its received byte count, the time at which that count
      * last changed, and the number of checks since then.
      */
-    private record Progress(long receivedBytes, long nanos, int looks) {}
+    private record Progress(long receivedBytes, long nanos, int checks) {}
 
     /** Records allocated memory, or released memory if the argument is negative. */
     void add(long more) {
@@ -102,23 +102,23 @@ final class InboundBufferBudget {
         }
     }
 
-    /** Returns whether connections are waiting, in which case {@link #look} must be called. */
+    /** Returns whether connections are waiting, in which case {@link #check} must be called. */
     boolean isWaitedFor() {
         return !waiting.isEmpty();
     }
 
     /** Closes stalled connections and wakes as many waiting ones as the budget may allow. Called periodically. */
-    void look(int bytesEach) {
+    void check(int bytesEach) {
         long now = clockNanos.getAsLong();
         List<Reader> stuck = new ArrayList<>();
         finishing.replaceAll((reader, before) -> {
             if (reader.receivedBytes() != before.receivedBytes()) {
                 return new Progress(reader.receivedBytes(), now, 0);
             }
-            if (now - before.nanos() >= PATIENCE_NANOS && before.looks() >= PATIENCE_LOOKS) {
+            if (now - before.nanos() >= STALL_NANOS && before.checks() >= STALL_CHECKS) {
                 stuck.add(reader);
             }
-            return new Progress(before.receivedBytes(), before.nanos(), before.looks() + 1);
+            return new Progress(before.receivedBytes(), before.nanos(), before.checks() + 1);
         });
         stuck.forEach(reader -> {
             finishing.remove(reader);
@@ -128,7 +128,7 @@ final class InboundBufferBudget {
         List<Reader> next = waiting.stream().limit(count).toList();
         next.forEach(reader -> {
             waiting.remove(reader);
-            reader.askAgain();
+            reader.retryRead();
         });
     }
 }

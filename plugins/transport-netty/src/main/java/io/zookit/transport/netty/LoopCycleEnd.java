@@ -28,18 +28,18 @@ final class LoopCycleEnd implements Runnable, Executor {
     /** Read size when memory is low; sufficient for short requests. */
     private static final int SMALL_RECEIVE_BYTES = 8 * 1024;
     /** Interval between checks of connections that are waiting for memory. */
-    private static final int LOOK_MILLIS = 10;
+    private static final int CHECK_MILLIS = 10;
 
     private final SingleThreadEventLoop loop;
     private final ConnectionHandler handler;
-    private final InboundBufferBudget inputRoom;
+    private final InboundBufferBudget inboundBudget;
     private final ReceiveBuffer receiveBuffer;
     private final SharedWriteBuffer piece = new SharedWriteBuffer(this::schedule);
     private final Set<NettyConnection> open = new HashSet<>();
     private final List<NettyConnection> touched = new ArrayList<>();
     private final List<Runnable> next = new ArrayList<>();
     private boolean scheduled;
-    private boolean looks;
+    private boolean checkScheduled;
     private boolean delivered;
     private Runnable whenEmpty = () -> {};
     private boolean closing;
@@ -47,16 +47,16 @@ final class LoopCycleEnd implements Runnable, Executor {
     /**
      * Creates the state of one event loop.
      *
-     * @param inputRoom the inbound buffer budget of this loop's connections
+     * @param inboundBudget the inbound buffer budget of this loop's connections
      */
-    LoopCycleEnd(SingleThreadEventLoop loop, ConnectionHandler handler, InboundBufferBudget inputRoom) {
+    LoopCycleEnd(SingleThreadEventLoop loop, ConnectionHandler handler, InboundBufferBudget inboundBudget) {
         this.loop = loop;
         this.handler = handler;
-        this.inputRoom = inputRoom;
+        this.inboundBudget = inboundBudget;
         this.receiveBuffer = new ReceiveBuffer(
                 Unpooled.directBuffer(RECEIVE_BYTES, RECEIVE_BYTES),
                 Unpooled.directBuffer(SMALL_RECEIVE_BYTES, SMALL_RECEIVE_BYTES),
-                inputRoom);
+                inboundBudget);
     }
 
     /** Runs a task on this event loop. Thread-safe. */
@@ -84,8 +84,8 @@ final class LoopCycleEnd implements Runnable, Executor {
     }
 
     /** Returns the budget for partially received requests. */
-    InboundBufferBudget inputRoom() {
-        return inputRoom;
+    InboundBufferBudget inboundBudget() {
+        return inboundBudget;
     }
 
     void opened(NettyConnection connection) {
@@ -97,7 +97,7 @@ final class LoopCycleEnd implements Runnable, Executor {
 
     void gone(NettyConnection connection) {
         open.remove(connection);
-        tellWhenEmpty();
+        notifyIfEmpty();
     }
 
     /** Records that the pipeline received bytes and must be notified when the batch ends. */
@@ -140,22 +140,22 @@ final class LoopCycleEnd implements Runnable, Executor {
         scheduled = false;
         next.forEach(this::execute);
         next.clear();
-        lookSoon();
+        scheduleCheck();
     }
 
-    private void lookSoon() {
-        if (inputRoom.isWaitedFor() && !looks) {
-            looks = true;
-            var unused = loop.schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    private void scheduleCheck() {
+        if (inboundBudget.isWaitedFor() && !checkScheduled) {
+            checkScheduled = true;
+            var unused = loop.schedule(this::checkBudget, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void look() {
-        looks = false;
-        inputRoom.look(RECEIVE_BYTES);
+    private void checkBudget() {
+        checkScheduled = false;
+        inboundBudget.check(RECEIVE_BYTES);
         // Schedule the next check here. If the connections that the budget allows to finish their partial requests are
         // idle, no further cycle may run in which to schedule the check.
-        lookSoon();
+        scheduleCheck();
     }
 
     private static void endRoundOf(NettyConnection connection) {
@@ -187,14 +187,14 @@ final class LoopCycleEnd implements Runnable, Executor {
         for (NettyConnection connection : List.copyOf(open)) {
             connection.closeNow();
         }
-        tellWhenEmpty();
+        notifyIfEmpty();
     }
 
-    private void tellWhenEmpty() {
+    private void notifyIfEmpty() {
         if (closing && open.isEmpty()) {
-            Runnable tell = whenEmpty;
+            Runnable callback = whenEmpty;
             whenEmpty = () -> {};
-            tell.run();
+            callback.run();
         }
     }
 

@@ -153,7 +153,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
         round.delivered();
         try {
-            heard(to.offer(input));
+            pauseUnless(to.offer(input));
         } catch (Throwable failure) {
             pipelineFailed(failure);
         }
@@ -183,7 +183,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     private void countLeft() {
         int now = (incoming == null ? 0 : incoming.leftBytes()) + (tls == null || gone ? 0 : tls.keptBytes());
         if (now != countedBytes) {
-            round.inputRoom().add(now - countedBytes);
+            round.inboundBudget().add(now - countedBytes);
             countedBytes = now;
             touch();
         }
@@ -195,7 +195,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     @Override
-    public void askAgain() {
+    public void retryRead() {
         touch();
     }
 
@@ -242,7 +242,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             tls.release();
         }
         countLeft();
-        round.inputRoom().leave(this);
+        round.inboundBudget().leave(this);
         try {
             if (receiver != null) {
                 receiver.closed();
@@ -289,7 +289,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     /** Returns whether reading may continue: it is not paused, and there is memory for any partial request. */
     private boolean mayRead() {
-        InboundBufferBudget room = round.inputRoom();
+        InboundBufferBudget room = round.inboundBudget();
         // Pausing the socket takes two system calls. Most paused clients wait for a response and send nothing, so the
         // socket is paused only after bytes have arrived that cannot be delivered.
         boolean waits = tls == null ? held() && countedBytes > 0 : held() || tls.waits();
@@ -316,11 +316,11 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
         if (muchPending && outgoing.pendingBytes() <= settings.writeLowBytes()) {
             muchPending = false;
-            tellTaken();
+            notifyTaken();
         }
     }
 
-    private void tellTaken() {
+    private void notifyTaken() {
         try {
             if (receiver != null) {
                 receiver.taken();
@@ -350,7 +350,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (from.hasLeft()) {
             round.delivered();
             try {
-                heard(from.offerLeft());
+                pauseUnless(from.offerLeft());
             } catch (Throwable failure) {
                 pipelineFailed(failure);
             }
@@ -359,7 +359,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         touch();
     }
 
-    private void heard(boolean goOn) {
+    private void pauseUnless(boolean goOn) {
         if (!goOn) {
             stoppedByReceiver = true;
             touch();
@@ -444,7 +444,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             // Send a reset, so that the peer does not mistake truncated output for complete output.
             context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
         } else if (tls != null && !outputEnded) {
-            tls.sayEnd();
+            tls.sendCloseNotify();
         }
         // Close from the first handler, which bypasses the close handling of the TLS handlers.
         ChannelHandlerContext first = context.pipeline().firstContext();

@@ -55,7 +55,7 @@ final class NettyTransport implements Transport {
     }
 
     /** Returns a TLS metric, or NaN if TLS is not initialized. Thread-safe. */
-    double tells(ToDoubleFunction<Encryption> number) {
+    double tlsMetric(ToDoubleFunction<Encryption> number) {
         Encryption shared = encryption;
         return shared == null ? Double.NaN : number.applyAsDouble(shared);
     }
@@ -134,7 +134,7 @@ final class NettyTransport implements Transport {
             watched = true;
             var unused = on.first()
                     .scheduleAtFixedRate(
-                            () -> of.look(settings.certReload()),
+                            () -> of.checkFiles(settings.certReload()),
                             ServerTls.REFRESH_MILLIS,
                             ServerTls.REFRESH_MILLIS,
                             TimeUnit.MILLISECONDS);

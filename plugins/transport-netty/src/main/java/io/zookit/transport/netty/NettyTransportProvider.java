@@ -36,10 +36,10 @@ public final class NettyTransportProvider implements TransportProvider {
         if (settings.portUnification()) {
             transport.prepareSecure();
         }
-        context.measure("outstanding_tls_handshake", () -> transport.tells(Encryption::handshakes));
-        context.measure("unsuccessful_handshake", () -> transport.tells(Encryption::failedHandshakes));
-        context.measure("tls_handshake_exceeded", () -> transport.tells(Encryption::rejectedHandshakes));
-        context.measure("certificate_days_left", () -> transport.tells(Encryption::certificateDays));
+        context.measure("outstanding_tls_handshake", () -> transport.tlsMetric(Encryption::handshakes));
+        context.measure("unsuccessful_handshake", () -> transport.tlsMetric(Encryption::failedHandshakes));
+        context.measure("tls_handshake_exceeded", () -> transport.tlsMetric(Encryption::rejectedHandshakes));
+        context.measure("certificate_days_left", () -> transport.tlsMetric(Encryption::certificateDays));
         return transport;
     }
 }

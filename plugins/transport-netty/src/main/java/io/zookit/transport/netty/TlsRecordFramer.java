@@ -115,7 +115,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             } else {
                 encryption
                         .failures()
-                        .tell(
+                        .report(
                                 to.peer().remoteAddress(),
                                 "the client does not use TLS; plaintext clients must connect to clientPort");
                 to.close();
@@ -124,7 +124,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         try {
             if (records != null) {
                 records.offer(bytes);
-                tell(to);
+                publishState(to);
             }
         } finally {
             bytes.release();
@@ -135,7 +135,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         if (!encryption.tryBeginHandshake()) {
             encryption
                     .failures()
-                    .tell(
+                    .report(
                             to.peer().remoteAddress(),
                             "too many handshakes are in progress; see netty.server.outstandingHandshake.limit");
             to.close();
@@ -174,7 +174,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
                     || again) {
                 encryption
                         .failures()
-                        .tell(
+                        .report(
                                 to.peer().remoteAddress(),
                                 again
                                         ? "the client requested a second handshake"
@@ -226,11 +226,11 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         }
         records.offerLeft();
         context.fireChannelReadComplete();
-        tell(to);
+        publishState(to);
         passEnd();
     }
 
-    private void tell(NettyConnection to) {
+    private void publishState(NettyConnection to) {
         if (side != null && records != null) {
             side.keeps(records.leftBytes(), tasks > 0);
             to.belowChanged();
@@ -238,13 +238,13 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     @Override
-    public void userEventTriggered(ChannelHandlerContext told, Object event) {
+    public void userEventTriggered(ChannelHandlerContext handlerContext, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
             // Hold the event until the bytes received before it have been delivered.
             inputEnd = event;
             passEnd();
         } else {
-            told.fireUserEventTriggered(event);
+            handlerContext.fireUserEventTriggered(event);
         }
     }
 
@@ -258,18 +258,18 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
 
     /** Ignores read requests from Netty's TLS handler while the connection has paused reading. */
     @Override
-    public void read(ChannelHandlerContext asked) {
-        if (asked.channel().config().isAutoRead()) {
-            asked.read();
+    public void read(ChannelHandlerContext handlerContext) {
+        if (handlerContext.channel().config().isAutoRead()) {
+            handlerContext.read();
         }
     }
 
     /** Turns a close by Netty's TLS handler into a graceful close, so that the client receives the TLS alert. */
     @Override
-    public void close(ChannelHandlerContext asked, ChannelPromise promise) {
+    public void close(ChannelHandlerContext handlerContext, ChannelPromise promise) {
         NettyConnection to = connection.connection();
         if (to == null) {
-            var unused = asked.close(promise);
+            var unused = handlerContext.close(promise);
         } else {
             to.close();
             promise.trySuccess();

@@ -113,13 +113,13 @@ final class TlsState {
      * cannot be forged, so the client knows that the output is complete.
      */
     void endOutput(DuplexChannel channel) {
-        var unused = handler.closeOutbound().addListener(said -> {
+        var unused = handler.closeOutbound().addListener(sent -> {
             var unusedEnd = channel.shutdownOutput();
         });
     }
 
     /** Sends the TLS close notification on a connection that is about to be closed. */
-    void sayEnd() {
+    void sendCloseNotify() {
         var unused = handler.closeOutbound();
     }
 

@@ -37,7 +37,7 @@ class EncryptionTest {
 
     /** At the system's limit of threads. The loop that calls for the looks would call no more after an error. */
     @Test
-    void aLookWithoutAThreadIsLeftOutAndTheNextOneFindsTheNewFiles() throws Exception {
+    void checkWithoutThreadIsSkippedAndNextCheckFindsNewFiles() throws Exception {
         writeKeys(100);
         Settings settings = PluginUnderTest.settings(
                 new NettyTransportProvider(),
@@ -49,14 +49,14 @@ class EncryptionTest {
                 0,
                 work -> made.incrementAndGet() == 1 ? new MissingThread() : new Thread(work));
         writeKeys(200);
-        encryption.look(true);
+        encryption.checkFiles(true);
         assertEquals(99.5, encryption.certificateDays(), 1);
-        encryption.look(true);
+        encryption.checkFiles(true);
         while (encryption.certificateDays() < 150) {
             Thread.onSpinWait();
         }
         encryption.end(1000);
-        encryption.look(true);
+        encryption.checkFiles(true);
         assertEquals(2, made.get());
     }
 

@@ -13,7 +13,7 @@ class InboundBufferBudgetTest {
 
     private long nanos;
     private final InboundBufferBudget room = new InboundBufferBudget(1_000, () -> nanos);
-    private final List<Sender> asked = new ArrayList<>();
+    private final List<Sender> retried = new ArrayList<>();
     private final List<Sender> givenUp = new ArrayList<>();
 
     private final class Sender implements InboundBufferBudget.Reader {
@@ -25,8 +25,8 @@ class InboundBufferBudgetTest {
         }
 
         @Override
-        public void askAgain() {
-            asked.add(this);
+        public void retryRead() {
+            retried.add(this);
         }
 
         @Override
@@ -55,18 +55,18 @@ class InboundBufferBudgetTest {
         room.add(1_000);
         List<Sender> senders = senders(6);
         assertEquals(4, senders.stream().filter(room::mayRead).count());
-        room.look(100);
-        assertEquals(List.of(), asked);
+        room.check(100);
+        assertEquals(List.of(), retried);
 
         room.leave(senders.get(2));
-        room.look(100);
-        assertEquals(List.of(senders.get(4)), asked);
+        room.check(100);
+        assertEquals(List.of(senders.get(4)), retried);
         assertTrue(room.mayRead(senders.get(4)));
         assertFalse(room.mayRead(senders.get(5)));
 
         room.add(-300);
-        room.look(100);
-        assertEquals(List.of(senders.get(4), senders.get(5)), asked);
+        room.check(100);
+        assertEquals(List.of(senders.get(4), senders.get(5)), retried);
     }
 
     @Test
@@ -74,7 +74,7 @@ class InboundBufferBudgetTest {
         room.add(1_000);
         senders(5).forEach(room::mayRead);
         nanos += 60L * SECONDS;
-        room.look(100);
+        room.check(100);
         assertEquals(List.of(), givenUp);
     }
 
@@ -85,12 +85,12 @@ class InboundBufferBudgetTest {
         senders.forEach(room::mayRead);
         for (int tenths = 0; tenths < 50; tenths++) {
             senders.subList(1, 4).forEach(each -> each.received++);
-            room.look(100);
+            room.check(100);
             assertEquals(List.of(), givenUp);
             nanos += SECONDS / 10;
         }
-        room.look(100);
+        room.check(100);
         assertEquals(List.of(senders.get(0)), givenUp);
-        assertEquals(List.of(senders.get(4)), asked);
+        assertEquals(List.of(senders.get(4)), retried);
     }
 }

@@ -78,7 +78,7 @@ class LoopCycleEndTest {
     void silentClientsAreEvictedOnAnIdleLoop() throws Exception {
         AtomicLong nanos = new AtomicLong();
         InboundBufferBudget room = new InboundBufferBudget(1, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
-        CountDownLatch asked = new CountDownLatch(1);
+        CountDownLatch retried = new CountDownLatch(1);
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         SingleThreadEventLoop loop = (SingleThreadEventLoop) group.next();
         LoopCycleEnd round = new LoopCycleEnd(loop, new Echo(() -> {}), room);
@@ -86,11 +86,11 @@ class LoopCycleEndTest {
             loop.execute(() -> {
                 room.add(1);
                 for (int i = 0; i < 5; i++) {
-                    room.mayRead(new Silent(asked));
+                    room.mayRead(new Silent(retried));
                 }
                 round.run();
             });
-            asked.await();
+            retried.await();
         } finally {
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
             round.release();
@@ -98,10 +98,10 @@ class LoopCycleEndTest {
     }
 
     private static final class Silent implements InboundBufferBudget.Reader {
-        private final CountDownLatch asked;
+        private final CountDownLatch retried;
 
-        Silent(CountDownLatch asked) {
-            this.asked = asked;
+        Silent(CountDownLatch retried) {
+            this.retried = retried;
         }
 
         @Override
@@ -110,8 +110,8 @@ class LoopCycleEndTest {
         }
 
         @Override
-        public void askAgain() {
-            asked.countDown();
+        public void retryRead() {
+            retried.countDown();
         }
 
         @Override

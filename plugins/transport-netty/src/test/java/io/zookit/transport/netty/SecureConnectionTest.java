@@ -110,11 +110,11 @@ class SecureConnectionTest {
         return client;
     }
 
-    private static void say(Socket client, String text) throws IOException {
+    private static void sendText(Socket client, String text) throws IOException {
         client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String hear(Socket client, int length) throws IOException {
+    private static String readText(Socket client, int length) throws IOException {
         return new String(client.getInputStream().readNBytes(length), StandardCharsets.US_ASCII);
     }
 
@@ -130,8 +130,8 @@ class SecureConnectionTest {
         InetSocketAddress address = transport().startSecure(ANY, -1, names);
         for (int i = 0; i < 3; i++) {
             SSLSocket client = connect(address);
-            say(client, "who am I?");
-            assertEquals("CN=client", hear(client, 9));
+            sendText(client, "who am I?");
+            assertEquals("CN=client", readText(client, 9));
         }
         assertEquals(List.of(0, 0, 0), List.copyOf(names.knownAtFirst()));
     }
@@ -157,8 +157,8 @@ class SecureConnectionTest {
         // Neither an aborted nor a completed handshake counts against the limit.
         for (int i = 0; i < 2; i++) {
             SSLSocket client = connect(address);
-            say(client, "hello");
-            assertEquals("hello", hear(client, 5));
+            sendText(client, "hello");
+            assertEquals("hello", readText(client, 5));
         }
     }
 
@@ -175,8 +175,8 @@ class SecureConnectionTest {
                         }
                     },
                     address);
-            say(client, "hello");
-            assertEquals("hello", hear(client, 5));
+            sendText(client, "hello");
+            assertEquals("hello", readText(client, 5));
         }
     }
 
@@ -194,13 +194,13 @@ class SecureConnectionTest {
         InetSocketAddress address = transport().startSecure(ANY, -1, dialogue);
         List<SSLSocket> several = List.of(connect(address), connect(address), connect(address));
         for (SSLSocket client : several) {
-            say(client, "?");
+            sendText(client, "?");
         }
         for (SSLSocket client : several) {
-            assertEquals("?", hear(client, 1));
+            assertEquals("?", readText(client, 1));
             assertArrayEquals(answer, client.getInputStream().readNBytes(answer.length));
             assertEquals(300_007, client.getInputStream().readNBytes(300_007).length);
-            assertEquals("?", hear(client, 1));
+            assertEquals("?", readText(client, 1));
         }
     }
 
@@ -208,23 +208,23 @@ class SecureConnectionTest {
     @Test
     void clientsThatDoNotReadCostLittle() throws Exception {
         byte[] answer = new byte[64 << 20];
-        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<Void> lastRequestReceived = new CompletableFuture<>();
         Dialogue dialogue = new Dialogue((connection, bytes) -> {
             connection.sendUnchanging(ByteBuffer.wrap(answer));
             if (bytes[0] == 'l') {
-                asked.complete(null);
+                lastRequestReceived.complete(null);
             }
         });
         Transport transport = transport("threads", "1");
         InetSocketAddress address = transport.startSecure(ANY, -1, dialogue);
-        say(connect(address), "first");
+        sendText(connect(address), "first");
         long before = PlatformDependent.usedDirectMemory();
         assertTrue(before > 0, "memory is counted");
         for (int i = 0; i < 10; i++) {
-            say(connect(address), "more");
+            sendText(connect(address), "more");
         }
-        say(connect(address), "last");
-        asked.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        sendText(connect(address), "last");
+        lastRequestReceived.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         for (int round = 0; round < 100; round++) {
             CompletableFuture<Void> turned = new CompletableFuture<>();
             transport.execute(() -> turned.complete(null));
@@ -246,10 +246,10 @@ class SecureConnectionTest {
         });
         InetSocketAddress address = transport().startSecure(ANY, -1, word);
         SSLSocket patient = connect(address);
-        say(patient, "ruok");
+        sendText(patient, "ruok");
         assertEquals("imok", new String(patient.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
         SSLSocket brief = connect(address);
-        say(brief, "ruok");
+        sendText(brief, "ruok");
         brief.shutdownOutput();
         assertEquals("imok", new String(brief.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
     }
@@ -260,12 +260,12 @@ class SecureConnectionTest {
                 transport("ssl.enabledProtocols", "TLSv1.3,TLSv1.2").startSecure(ANY, -1, Dialogue.echo());
         SSLSocket client = connect(address);
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
-        say(client, "older");
-        assertEquals("older", hear(client, 5));
+        sendText(client, "older");
+        assertEquals("older", readText(client, 5));
         assertEquals("TLSv1.2", client.getSession().getProtocol());
         assertThrows(IOException.class, () -> {
             client.startHandshake();
-            hear(client, 1);
+            readText(client, 1);
         });
     }
 
@@ -306,7 +306,7 @@ class SecureConnectionTest {
                     throw new UncheckedIOException(cut);
                 }
             });
-            lists.awaitQuestion();
+            lists.awaitRequest();
             long before = -1;
             while (before != sent.get()) {
                 before = sent.get();
@@ -323,13 +323,13 @@ class SecureConnectionTest {
     void onePortMayTakeBothKinds() throws Exception {
         InetSocketAddress address = transport("portUnification", "true").start(ANY, -1, Dialogue.echo());
         SSLSocket secure = connect(address);
-        say(secure, "by TLS");
-        assertEquals("by TLS", hear(secure, 6));
+        sendText(secure, "by TLS");
+        assertEquals("by TLS", readText(secure, 6));
         try (Socket plain = new Socket()) {
             plain.connect(address);
             plain.setSoTimeout(PATIENCE_MILLIS);
-            say(plain, "without");
-            assertEquals("without", hear(plain, 7));
+            sendText(plain, "without");
+            assertEquals("without", readText(plain, 7));
         }
     }
 
@@ -342,14 +342,14 @@ class SecureConnectionTest {
             try (Socket plain = new Socket()) {
                 plain.connect(address);
                 plain.setSoTimeout(PATIENCE_MILLIS);
-                say(plain, first);
+                sendText(plain, first);
                 String answer = new String(plain.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
                 assertTrue(!answer.contains("ruok"), answer);
             }
         }
         SSLSocket client = connect(address);
-        say(client, "after them");
-        assertEquals("after them", hear(client, 10));
+        sendText(client, "after them");
+        assertEquals("after them", readText(client, 10));
     }
 
     @Test
@@ -359,13 +359,13 @@ class SecureConnectionTest {
         Dialogue dialogue = Dialogue.echo();
         InetSocketAddress plain = transport.start(ANY, -1, dialogue);
         SSLSocket secure = connect(transport.startSecure(ANY, -1, dialogue));
-        say(secure, "one");
-        assertEquals("one", hear(secure, 3));
+        sendText(secure, "one");
+        assertEquals("one", readText(secure, 3));
         try (Socket other = new Socket()) {
             other.connect(plain);
             other.setSoTimeout(PATIENCE_MILLIS);
-            say(other, "two");
-            assertEquals("two", hear(other, 3));
+            sendText(other, "two");
+            assertEquals("two", readText(other, 3));
         }
         assertThrows(IllegalStateException.class, () -> transport.startSecure(ANY, -1, dialogue));
     }

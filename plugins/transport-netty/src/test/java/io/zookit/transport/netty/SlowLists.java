@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** An authority's list of revoked certificates, on this machine, that is sent when the test says so. */
 final class SlowLists implements AutoCloseable {
-    private final CountDownLatch asked = new CountDownLatch(1);
+    private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch answered = new CountDownLatch(1);
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final URL list;
@@ -57,7 +57,7 @@ final class SlowLists implements AutoCloseable {
         while (line != null && !line.isEmpty()) {
             line = request.readLine();
         }
-        asked.countDown();
+        requested.countDown();
         answered.await();
         try (InputStream source = list.openStream()) {
             byte[] bytes = source.readAllBytes();
@@ -71,8 +71,8 @@ final class SlowLists implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getLocalPort() + "/list.crl");
     }
 
-    void awaitQuestion() throws InterruptedException {
-        if (!asked.await(30, TimeUnit.SECONDS)) {
+    void awaitRequest() throws InterruptedException {
+        if (!requested.await(30, TimeUnit.SECONDS)) {
             throw new AssertionError("the list was not asked for");
         }
     }

@@ -317,7 +317,7 @@ final class SelectorConnection implements Connection {
         }
         if (muchPending && pendingBytes <= WRITE_LOW_BYTES) {
             muchPending = false;
-            tellTaken();
+            notifyTaken();
         }
     }
 
@@ -360,7 +360,7 @@ final class SelectorConnection implements Connection {
         return bytes;
     }
 
-    private void tellTaken() {
+    private void notifyTaken() {
         try {
             if (receiver != null) {
                 receiver.taken();

@@ -36,7 +36,7 @@ final class SelectorLoop implements Executor {
     /** Large enough to read a client's pipelined requests in one system call. */
     private static final int RECEIVE_BYTES = 64 * 1024;
     /** Resolution of the close timeout and of the accept pause. */
-    private static final long LOOK_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
     /** Pause after a failed accept, which happens when file descriptors run out. */
     private static final long ACCEPT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -59,10 +59,10 @@ final class SelectorLoop implements Executor {
 
     private long acceptAgainNanos;
     private boolean acceptPauses;
-    private boolean refusalTold;
-    private long refusalToldNanos;
+    private boolean refusalLogged;
+    private long refusalLoggedNanos;
     private boolean delivered;
-    private boolean toldToClose;
+    private boolean closeStarted;
     private volatile boolean closing;
 
     /** The listening socket and the handler for its connections. */
@@ -218,7 +218,7 @@ final class SelectorLoop implements Executor {
 
     private void run() {
         try {
-            while (!toldToClose || !connections.isEmpty()) {
+            while (!closeStarted || !connections.isEmpty()) {
                 round();
             }
         } catch (IOException | RuntimeException | Error failure) {
@@ -233,14 +233,14 @@ final class SelectorLoop implements Executor {
             selector.selectNow(this::ready);
         } else {
             // A timeout of 0 blocks indefinitely.
-            selector.select(this::ready, ending.isEmpty() && !acceptPauses ? 0 : LOOK_MILLIS);
+            selector.select(this::ready, ending.isEmpty() && !acceptPauses ? 0 : POLL_MILLIS);
         }
         // Read the flag before running tasks, so that every task submitted before close still runs, in particular the
         // one that starts listening.
-        boolean told = closing;
+        boolean closeRequested = closing;
         runTasks();
-        if (told && !toldToClose) {
-            toldToClose = true;
+        if (closeRequested && !closeStarted) {
+            closeStarted = true;
             stopAccepting();
             List.copyOf(connections).forEach(SelectorConnection::closeNow);
         }
@@ -310,9 +310,9 @@ final class SelectorLoop implements Executor {
             }
         } catch (IOException refused) {
             long now = System.nanoTime();
-            if (!refusalTold || now - refusalToldNanos >= REFUSAL_PAUSE_NANOS) {
-                refusalTold = true;
-                refusalToldNanos = now;
+            if (!refusalLogged || now - refusalLoggedNanos >= REFUSAL_PAUSE_NANOS) {
+                refusalLogged = true;
+                refusalLoggedNanos = now;
                 LOG.warn("Cannot accept connections; retrying every second: {}", refused.toString());
             }
             acceptPauses = true;

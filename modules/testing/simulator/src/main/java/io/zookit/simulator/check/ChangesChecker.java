@@ -25,12 +25,12 @@ import java.util.TreeMap;
  */
 public final class ChangesChecker implements Checker {
     /** A change to a znode, whose type is a watch event type. */
-    public record Told(String type, String path, long zxid) {}
+    public record Change(String type, String path, long zxid) {}
 
     private record Known(long czxid, long mzxid) {}
 
     private final ReferenceTree reference;
-    private final List<Told> expected = new ArrayList<>();
+    private final List<Change> expected = new ArrayList<>();
     private final Map<String, List<Acl>> lists = new HashMap<>();
     /**
      * Znodes that the client was at times not allowed to read. After missed changes, the differences that the stream
@@ -85,7 +85,7 @@ public final class ChangesChecker implements Checker {
                 .anyMatch(acl -> (acl.permissions() & Permissions.READ) != 0
                         && (acl.id().equals(Id.ANYONE) || acl.id().equals(identity)));
         if (readable) {
-            expected.add(new Told(type, path, zxid));
+            expected.add(new Change(type, path, zxid));
         }
     }
 
@@ -144,7 +144,7 @@ public final class ChangesChecker implements Checker {
     }
 
     /** Checks a change that the client received. */
-    public void told(Told change) {
+    public void received(Change change) {
         checkNotForeign(change);
         if (complete) {
             if (next == expected.size() || !expected.get(next).equals(change)) {

@@ -70,7 +70,7 @@ public final class Checkers {
     }
 
     /** Passes an event to all checkers. */
-    public void tell(Consumer<Checker> fact) {
+    public void dispatch(Consumer<Checker> fact) {
         if (suspended) {
             return;
         }
@@ -121,7 +121,7 @@ public final class Checkers {
             return;
         }
         expiry.now(trueMicros);
-        tell(checker -> checker.leads(server, epoch));
+        dispatch(checker -> checker.leads(server, epoch));
     }
 
     /**
@@ -139,7 +139,7 @@ public final class Checkers {
         if (isNew) {
             reference.apply(logged);
         }
-        tell(checker -> checker.applied(server, txn, logged, digest, isNew));
+        dispatch(checker -> checker.applied(server, txn, logged, digest, isNew));
         if (isNew) {
             members.committed(txn);
         }
@@ -156,6 +156,6 @@ public final class Checkers {
             return;
         }
         history.checkLoaded(server, zxid, digest);
-        tell(checker -> checker.loaded(server, zxid));
+        dispatch(checker -> checker.loaded(server, zxid));
     }
 }

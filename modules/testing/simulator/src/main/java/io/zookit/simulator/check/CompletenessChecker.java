@@ -9,7 +9,7 @@ import java.util.List;
  * ignored, because a delayed server may start to lead only after a newer leader has already committed transactions.
  */
 final class CompletenessChecker implements Checker {
-    private static final int LOOKED_AT_MAX = 64;
+    private static final int CHECKED_MAX = 64;
 
     private final CommittedHistory history;
 
@@ -20,7 +20,7 @@ final class CompletenessChecker implements Checker {
     @Override
     public void leads(ServerView server, long epoch) {
         List<StoredTxn> all = history.txns();
-        for (StoredTxn txn : all.subList(Math.max(0, all.size() - LOOKED_AT_MAX), all.size())) {
+        for (StoredTxn txn : all.subList(Math.max(0, all.size() - CHECKED_MAX), all.size())) {
             if (Zxid.epoch(txn.zxid()) < epoch && !server.storage().holds(txn)) {
                 throw server.breaks(
                         "I11", "leads epoch " + epoch + " without " + Zxid.text(txn.zxid()) + ", which was committed");

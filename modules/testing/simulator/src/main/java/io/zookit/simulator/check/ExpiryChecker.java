@@ -35,10 +35,10 @@ final class ExpiryChecker implements Checker {
         if (!server.leads()) {
             throw server.breaks("I14", "ends a session and does not lead");
         }
-        long heard = Math.max(
+        long lastActivityMicros = Math.max(
                 touchedMicros.getOrDefault(server.id() + "/" + sessionId, 0L),
                 ledSinceMicros.getOrDefault(server.id(), trueMicros));
-        long silenceMillis = (trueMicros - heard) / 1000;
+        long silenceMillis = (trueMicros - lastActivityMicros) / 1000;
         if (silenceMillis < timeoutMillis - timeoutMillis / 1000 - 2) {
             throw server.breaks(
                     "I14",

@@ -35,7 +35,7 @@ final class MessageChecker implements Checker {
     /** One end of a link. */
     private static final class Conversation {
         private boolean introduced;
-        private boolean toldEpoch;
+        private boolean epochAnnounced;
         private boolean begun;
         private boolean newLeader;
         private boolean answered;
@@ -61,63 +61,63 @@ final class MessageChecker implements Checker {
 
     @Override
     public void receives(ServerView server, long link, QuorumMessage message) {
-        Conversation hears = of(server, link);
+        Conversation conversation = of(server, link);
         if (message instanceof QuorumMessage.LeaderInfo) {
-            hears.toldEpoch = true;
+            conversation.epochAnnounced = true;
         } else if (message instanceof QuorumMessage.Proposal proposal) {
-            hears.proposed = proposal.zxid();
+            conversation.proposed = proposal.zxid();
         } else if (message instanceof QuorumMessage.NewLeader) {
-            hears.newLeader = true;
+            conversation.newLeader = true;
         } else if (message instanceof QuorumMessage.UpToDate) {
-            hears.upToDate = true;
+            conversation.upToDate = true;
         } else if (message instanceof QuorumMessage.Ack) {
-            hears.answered = true;
+            conversation.answered = true;
         }
     }
 
     @Override
     public void transmits(ServerView server, long link, QuorumMessage message) {
-        Conversation says = of(server, link);
+        Conversation conversation = of(server, link);
         if (message instanceof QuorumMessage.Commit commit) {
-            commits(server, says, message, commit.zxid());
+            commits(server, conversation, message, commit.zxid());
         } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
-            commits(server, says, message, activate.zxid());
+            commits(server, conversation, message, activate.zxid());
         } else if (message instanceof QuorumMessage.Proposal proposal) {
-            require(says.begun && proposal.zxid() > says.proposed, server, message);
-            says.proposed = proposal.zxid();
+            require(conversation.begun && proposal.zxid() > conversation.proposed, server, message);
+            conversation.proposed = proposal.zxid();
         } else if (message instanceof QuorumMessage.Ack ack) {
             boolean ofEpoch = Zxid.counter(ack.zxid()) == 0;
-            require(ofEpoch ? says.newLeader : says.upToDate && ack.zxid() <= says.proposed, server, message);
+            require(ofEpoch ? conversation.newLeader : conversation.upToDate && ack.zxid() <= conversation.proposed, server, message);
         } else {
-            handshake(server, says, message);
+            handshake(server, conversation, message);
         }
     }
 
-    private static void commits(ServerView server, Conversation says, QuorumMessage message, long zxid) {
-        require(says.begun && zxid <= says.proposed && zxid > says.committed, server, message);
-        says.committed = zxid;
+    private static void commits(ServerView server, Conversation conversation, QuorumMessage message, long zxid) {
+        require(conversation.begun && zxid <= conversation.proposed && zxid > conversation.committed, server, message);
+        conversation.committed = zxid;
     }
 
-    private static void handshake(ServerView server, Conversation says, QuorumMessage message) {
+    private static void handshake(ServerView server, Conversation conversation, QuorumMessage message) {
         if (message instanceof QuorumMessage.FollowerInfo || message instanceof QuorumMessage.ObserverInfo) {
-            require(!says.introduced, server, message);
-            says.introduced = true;
+            require(!conversation.introduced, server, message);
+            conversation.introduced = true;
         } else if (message instanceof QuorumMessage.AckEpoch) {
-            require(says.introduced && says.toldEpoch, server, message);
+            require(conversation.introduced && conversation.epochAnnounced, server, message);
         } else if (message instanceof QuorumMessage.LeaderInfo) {
-            require(!says.toldEpoch, server, message);
-            says.toldEpoch = true;
+            require(!conversation.epochAnnounced, server, message);
+            conversation.epochAnnounced = true;
         } else if (message instanceof QuorumMessage.Diff
                 || message instanceof QuorumMessage.Trunc
                 || message instanceof QuorumMessage.Snap) {
-            require(says.toldEpoch && !says.begun, server, message);
-            says.begun = true;
+            require(conversation.epochAnnounced && !conversation.begun, server, message);
+            conversation.begun = true;
         } else if (message instanceof QuorumMessage.NewLeader) {
-            require(says.begun && !says.newLeader, server, message);
-            says.newLeader = true;
+            require(conversation.begun && !conversation.newLeader, server, message);
+            conversation.newLeader = true;
         } else if (message instanceof QuorumMessage.UpToDate) {
-            require(says.newLeader && says.answered && !says.upToDate, server, message);
-            says.upToDate = true;
+            require(conversation.newLeader && conversation.answered && !conversation.upToDate, server, message);
+            conversation.upToDate = true;
         }
     }
 

@@ -119,7 +119,7 @@ public final class Explorer {
     // ---- the search
 
     private Exploration run(long seed) {
-        tell(-1, null, 0, 0, 0);
+        runExecution(-1, null, 0, 0, 0);
         RandomStream chance = new RandomStream(seed);
         int complete = 0;
         for (int deviations = 1; deviations <= bounds.deviations(); deviations++) {
@@ -144,7 +144,7 @@ public final class Explorer {
             Action action = dictionary.get(values[chosen + 1]);
             int spent = values[chosen + 2];
             System.arraycopy(values, PARTS * (left - 1), values, chosen, PARTS);
-            tell(step, action, deviations, crashes(spent), partitions(spent));
+            runExecution(step, action, deviations, crashes(spent), partitions(spent));
         }
         level.values = new int[0];
         level.size = 0;
@@ -152,7 +152,7 @@ public final class Explorer {
     }
 
     /** Runs one execution: replays the path to a step, applies one deviation, then follows the default schedule. */
-    private void tell(int from, @Nullable Action deviation, int deviations, int crashes, int partitions) {
+    private void runExecution(int from, @Nullable Action deviation, int deviations, int crashes, int partitions) {
         stories++;
         List<Action> path = pathTo(from);
         int at = from;

@@ -36,7 +36,7 @@ final class SmallChoices {
         addElections(actions);
         for (SmallServer server : world.servers()) {
             if (server.isUp()
-                    && !server.disk().asked().isEmpty()
+                    && !server.disk().pending().isEmpty()
                     && !server.disk().isHeld()) {
                 actions.add(new Action(Kind.DISK, (int) server.id(), 0));
             }

@@ -21,7 +21,7 @@ import java.util.List;
  * those states.
  */
 final class SmallDisk {
-    private final Deque<Work> asked = new ArrayDeque<>();
+    private final Deque<Work> pending = new ArrayDeque<>();
     private List<StoredTxn> txns;
     private Epochs epochs;
     private Unsynced unsynced = Unsynced.NO;
@@ -109,8 +109,8 @@ final class SmallDisk {
 
     // ---- work
 
-    Deque<Work> asked() {
-        return asked;
+    Deque<Work> pending() {
+        return pending;
     }
 
     boolean isHeld() {
@@ -124,7 +124,7 @@ final class SmallDisk {
     /** Returns how many pending operations may survive power loss: a whole batch, or a single operation. */
     int unsynced() {
         int count = 0;
-        for (Work work : asked) {
+        for (Work work : pending) {
             if (!work.groups()) {
                 return Math.max(count, 1);
             }
@@ -136,9 +136,9 @@ final class SmallDisk {
     /** Simulates a power loss that the given number of pending operations survive. */
     void crash(int kept) {
         for (int i = 0; i < kept; i++) {
-            asked.removeFirst().change().run();
+            pending.removeFirst().change().run();
         }
-        asked.clear();
+        pending.clear();
         held = false;
     }
 }

@@ -193,7 +193,7 @@ final class SmallServer implements ZabEffects {
 
     @Override
     public void connectLeader(long link, long serverId) {
-        world.say(this, "dials " + serverId);
+        world.log(this, "dials " + serverId);
         dial = new Dial(link, serverId);
     }
 
@@ -218,7 +218,7 @@ final class SmallServer implements ZabEffects {
 
     @Override
     public void closeLink(long link, String reason) {
-        world.say(this, "closes a link: " + reason);
+        world.log(this, "closes a link: " + reason);
         if (dial != null && dial.name() == link) {
             dial = null;
         }
@@ -245,8 +245,8 @@ final class SmallServer implements ZabEffects {
 
     // ---- storage
 
-    private void ask(String what, boolean groups, Runnable change, Runnable done) {
-        disk.asked().addLast(new SmallDisk.Work(what, groups, change, done));
+    private void submitDiskWork(String what, boolean groups, Runnable change, Runnable done) {
+        disk.pending().addLast(new SmallDisk.Work(what, groups, change, done));
     }
 
     @Override
@@ -254,25 +254,25 @@ final class SmallServer implements ZabEffects {
         world.rules().appends(this, lastZxid(), zxid);
         StoredTxn txn = new StoredTxn(zxid, record);
         memory.add(txn);
-        ask("append " + Zxid.text(zxid), true, () -> disk.append(txn), () -> node().appended(zxid));
+        submitDiskWork("append " + Zxid.text(zxid), true, () -> disk.append(txn), () -> node().appended(zxid));
     }
 
     @Override
     public void saveEpochs(long acceptedEpoch, long currentEpoch) {
         Epochs saved = new Epochs(acceptedEpoch, currentEpoch);
-        ask("epochs " + acceptedEpoch + " " + currentEpoch, false, () -> disk.epochs(saved), () -> node().epochsSaved(
+        submitDiskWork("epochs " + acceptedEpoch + " " + currentEpoch, false, () -> disk.epochs(saved), () -> node().epochsSaved(
                         acceptedEpoch, currentEpoch));
     }
 
     @Override
     public void saveUnsynced(Unsynced unsynced) {
         require(unsynced != Unsynced.YES, "I23", "has lost nothing, and is to note that it has");
-        ask("unsynced " + unsynced, false, () -> disk.unsynced(unsynced), () -> node().unsyncedSaved(unsynced));
+        submitDiskWork("unsynced " + unsynced, false, () -> disk.unsynced(unsynced), () -> node().unsyncedSaved(unsynced));
     }
 
     @Override
     public void truncate(long zxid) {
-        ask("truncate " + Zxid.text(zxid), false, () -> disk.truncate(zxid), () -> {
+        submitDiskWork("truncate " + Zxid.text(zxid), false, () -> disk.truncate(zxid), () -> {
             world.rules().truncated(this, zxid);
             memory.removeIf(txn -> txn.zxid() > zxid);
             require(applied <= memory.size(), "I11", "truncated what it had applied");
@@ -282,7 +282,7 @@ final class SmallServer implements ZabEffects {
 
     @Override
     public void reload() {
-        ask("reload", false, () -> {}, () -> {
+        submitDiskWork("reload", false, () -> {}, () -> {
             memory.clear();
             memory.addAll(disk.txns());
             applied = 0;
@@ -298,7 +298,7 @@ final class SmallServer implements ZabEffects {
 
     void install(List<StoredTxn> state, Runnable read) {
         long zxid = state.isEmpty() ? 0 : state.get(state.size() - 1).zxid();
-        ask("install " + Zxid.text(zxid), false, () -> disk.install(state), () -> {
+        submitDiskWork("install " + Zxid.text(zxid), false, () -> disk.install(state), () -> {
             world.rules().installs(this, state);
             memory.clear();
             memory.addAll(state);
@@ -309,14 +309,14 @@ final class SmallServer implements ZabEffects {
     }
 
     void abandonSnapshot() {
-        ask("abandon", false, () -> {}, () -> node().snapshotAbandoned());
+        submitDiskWork("abandon", false, () -> {}, () -> node().snapshotAbandoned());
     }
 
     // ---- replica
 
     @Override
     public void commit(long zxid) {
-        world.say(this, "commits " + Zxid.text(zxid));
+        world.log(this, "commits " + Zxid.text(zxid));
         apply(zxid);
         after.add(() -> node().applied(zxid));
     }
@@ -330,7 +330,7 @@ final class SmallServer implements ZabEffects {
 
     @Override
     public void roleChanged(PeerState newRole, long epoch, long leader) {
-        world.say(this, "is " + newRole + " in epoch " + epoch);
+        world.log(this, "is " + newRole + " in epoch " + epoch);
         role = newRole;
         if (newRole == PeerState.LEADING) {
             world.rules().leads(this, epoch);
@@ -371,7 +371,7 @@ final class SmallServer implements ZabEffects {
         hash = Fingerprint.mix(
                 Fingerprint.mix(hash, disk.epochs().accepted()), disk.epochs().current());
         hash = Fingerprint.mix(hash, disk.beginsAfter());
-        for (SmallDisk.Work work : disk.asked()) {
+        for (SmallDisk.Work work : disk.pending()) {
             hash = Fingerprint.mix(hash, work.what().hashCode());
         }
         return Fingerprint.mix(hash, dial == null ? 0 : dial.name() * 31 + dial.target());

@@ -85,7 +85,7 @@ final class SmallWorld {
         return servers.get((int) id - 1);
     }
 
-    void say(SmallServer server, String words) {
+    void log(SmallServer server, String words) {
         if (listener != null) {
             listener.accept("      server " + server.id() + " " + words);
         }
@@ -104,7 +104,7 @@ final class SmallWorld {
         if (link != null) {
             int end = link.endOf((int) server, name);
             if (listener != null && item instanceof Item.Message message) {
-                say(server(server), "sends " + message.message());
+                log(server(server), "sends " + message.message());
             }
             link.send(end, item);
         }
@@ -207,7 +207,7 @@ final class SmallWorld {
             return " to server " + link.end(action.two()).server() + " from server "
                     + link.end(1 - action.two()).server() + ": " + link.next(action.two());
         } else if (action.kind() == Kind.DISK) {
-            SmallDisk.Work work = server(action.one()).disk().asked().peekFirst();
+            SmallDisk.Work work = server(action.one()).disk().pending().peekFirst();
             return work == null ? "" : " of server " + action.one() + ": " + work.what();
         }
         ElectionNotification vote = action.kind() == Kind.VOTE ? votes[action.one()][action.two()] : null;
@@ -335,7 +335,7 @@ final class SmallWorld {
     }
 
     private void disk(SmallServer server) {
-        SmallDisk.Work work = server.disk().asked().removeFirst();
+        SmallDisk.Work work = server.disk().pending().removeFirst();
         work.change().run();
         server.enter(work.done());
     }

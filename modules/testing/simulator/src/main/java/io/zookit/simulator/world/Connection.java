@@ -22,12 +22,12 @@ public final class Connection<M> {
     }
 
     /** Sets the receiver at the connecting end. */
-    public void dialerHears(Endpoint<M> endpoint) {
+    public void setDialerEndpoint(Endpoint<M> endpoint) {
         accepted.receiver = endpoint;
     }
 
     /** Sets the receiver at the accepting end. */
-    public void acceptorHears(Endpoint<M> endpoint) {
+    public void setAcceptorEndpoint(Endpoint<M> endpoint) {
         dialed.receiver = endpoint;
     }
 

@@ -18,7 +18,7 @@ public final class MistakenStories implements BiFunction<List<String>, Consumer<
 
     @Override
     public List<String> apply(List<String> story, Consumer<String> listener) {
-        return story.isEmpty() ? find() : tell(InitialDisks.valueOf(story.get(0)), story.get(1), listener);
+        return story.isEmpty() ? find() : replay(InitialDisks.valueOf(story.get(0)), story.get(1), listener);
     }
 
     private static List<String> find() {
@@ -32,7 +32,7 @@ public final class MistakenStories implements BiFunction<List<String>, Consumer<
         return List.of();
     }
 
-    private static List<String> tell(InitialDisks shape, String deviations, Consumer<String> listener) {
+    private static List<String> replay(InitialDisks shape, String deviations, Consumer<String> listener) {
         try {
             Explorer.replay(shape, deviations, listener);
             return List.of();

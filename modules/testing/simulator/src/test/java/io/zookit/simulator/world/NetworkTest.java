@@ -14,17 +14,17 @@ class NetworkTest {
     private final Network network = new Network(agenda, new RandomStream(7), new Network.Latency(10, 500, 9_000), 3);
 
     /** Keeps what it hears; the end of the connection is a word. */
-    private static final class Ear implements Endpoint<String> {
-        private final List<String> heard = new ArrayList<>();
+    private static final class RecordingEndpoint implements Endpoint<String> {
+        private final List<String> received = new ArrayList<>();
 
         @Override
         public void received(String message) {
-            heard.add(message);
+            received.add(message);
         }
 
         @Override
         public void closed() {
-            heard.add("end");
+            received.add("end");
         }
     }
 
@@ -37,31 +37,31 @@ class NetworkTest {
     @Test
     void messagesArriveInOrder() {
         Connection<String> connection = network.connect(0, 1);
-        Ear ear = new Ear();
-        connection.acceptorHears(ear);
+        RecordingEndpoint recorder = new RecordingEndpoint();
+        connection.setAcceptorEndpoint(recorder);
         List<String> sent = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             sent.add("m" + i);
             connection.send(true, "m" + i);
         }
         letEverythingHappen();
-        assertEquals(sent, ear.heard);
+        assertEquals(sent, recorder.received);
     }
 
     @Test
     void dataSentBeforeCloseIsDelivered() {
         Connection<String> connection = network.connect(0, 1);
-        Ear dialer = new Ear();
-        Ear acceptor = new Ear();
-        connection.dialerHears(dialer);
-        connection.acceptorHears(acceptor);
+        RecordingEndpoint dialer = new RecordingEndpoint();
+        RecordingEndpoint acceptor = new RecordingEndpoint();
+        connection.setDialerEndpoint(dialer);
+        connection.setAcceptorEndpoint(acceptor);
         connection.send(false, "too late");
         connection.send(true, "last words");
         connection.close(true);
         connection.send(true, "nothing");
         letEverythingHappen();
-        assertEquals(List.of("last words", "end"), acceptor.heard);
-        assertEquals(List.of(), dialer.heard);
+        assertEquals(List.of("last words", "end"), acceptor.received);
+        assertEquals(List.of(), dialer.received);
     }
 
     @Test
@@ -69,13 +69,13 @@ class NetworkTest {
         Set<List<String>> outcomes = new HashSet<>();
         for (int seed = 0; seed < 200; seed++) {
             Connection<String> connection = network.connect(0, 1);
-            Ear ear = new Ear();
-            connection.acceptorHears(ear);
+            RecordingEndpoint recorder = new RecordingEndpoint();
+            connection.setAcceptorEndpoint(recorder);
             connection.send(true, "a");
             connection.send(true, "b");
             connection.cut(new RandomStream(seed));
             letEverythingHappen();
-            outcomes.add(ear.heard);
+            outcomes.add(recorder.received);
         }
         Set<List<String>> expected = Set.of(
                 List.of(),
@@ -91,12 +91,12 @@ class NetworkTest {
     void senderOnADeadConnectionIsEventuallyNotified() {
         for (int seed = 0; seed < 50; seed++) {
             Connection<String> connection = network.connect(0, 1);
-            Ear ear = new Ear();
-            connection.dialerHears(ear);
+            RecordingEndpoint recorder = new RecordingEndpoint();
+            connection.setDialerEndpoint(recorder);
             connection.die(false, true, new RandomStream(seed));
             connection.send(true, "is anybody there");
             letEverythingHappen();
-            assertEquals(List.of("end"), ear.heard, "seed " + seed);
+            assertEquals(List.of("end"), recorder.received, "seed " + seed);
         }
     }
 
@@ -104,13 +104,13 @@ class NetworkTest {
     void blockedMessagesAreDelayed() {
         network.block(0, 1);
         Connection<String> connection = network.connect(0, 1);
-        Ear ear = new Ear();
-        connection.acceptorHears(ear);
+        RecordingEndpoint recorder = new RecordingEndpoint();
+        connection.setAcceptorEndpoint(recorder);
         connection.send(true, "a");
         letEverythingHappen();
-        assertTrue(ear.heard.isEmpty());
+        assertTrue(recorder.received.isEmpty());
         network.heal();
         letEverythingHappen();
-        assertEquals(List.of("a"), ear.heard);
+        assertEquals(List.of("a"), recorder.received);
     }
 }
