@@ -137,7 +137,7 @@ final class BackupFileAssembler {
     private void take(OutputZnode delivered, @Nullable Stat stat) {
         ZnodeRead reading = delivered.reading();
         if (stat != null && reading.isSame(stat)) {
-            hidden.look(reading.znode().path(), delivered.listedZxid(), stat);
+            hidden.checkChildren(reading.znode().path(), delivered.listedZxid(), stat);
             if (stat.aversion() != reading.aversion()) {
                 staleAcls.add(reading.znode().path());
             }

@@ -62,7 +62,7 @@ final class UnreportedZnodeFinder {
      *
      * @param listedZxid the zxid at which the znode's child list is known to be complete
      */
-    void look(String path, long listedZxid, Stat stat) {
+    void checkChildren(String path, long listedZxid, Stat stat) {
         if (stat.pzxid() > listedZxid && stat.numChildren() > 0) {
             parents.add(new Parent(path, listedZxid, stat.numChildren()));
             parentChars += path.length();

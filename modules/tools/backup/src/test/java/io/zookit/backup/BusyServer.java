@@ -153,7 +153,7 @@ final class BusyServer implements BackupSource {
                                 node.version() + 1,
                                 node.aversion(),
                                 node.created()));
-                tell(WatchEvent.Type.DATA_CHANGED, path);
+                notifyWatcher(WatchEvent.Type.DATA_CHANGED, path);
             }
         }
     }
@@ -177,7 +177,7 @@ final class BusyServer implements BackupSource {
             };
             nodes.put(path, node("created " + ++created, owners[random.nextInt(owners.length)]));
             nodes.put(parent, node.withChildren(zxid, 1));
-            tell(WatchEvent.Type.CREATED, path);
+            notifyWatcher(WatchEvent.Type.CREATED, path);
         }
     }
 
@@ -185,7 +185,7 @@ final class BusyServer implements BackupSource {
         if (!path.equals("/") && !path.startsWith("/kept") && childrenOf(path).isEmpty()) {
             nodes.remove(path);
             nodes.computeIfPresent(ZnodePath.parent(path), (parent, node) -> node.withChildren(zxid, 0));
-            tell(WatchEvent.Type.DELETED, path);
+            notifyWatcher(WatchEvent.Type.DELETED, path);
             if (random.nextInt(3) == 0) {
                 String parent = ZnodePath.parent(path);
                 create(parent, nodes.get(parent), path);
@@ -197,7 +197,7 @@ final class BusyServer implements BackupSource {
         return new Node(data, Acl.OPEN_UNSAFE, owner, zxid, zxid, zxid, 0, 0, 0);
     }
 
-    private void tell(WatchEvent.Type type, String path) {
+    private void notifyWatcher(WatchEvent.Type type, String path) {
         WatchEvent event = new WatchEvent(type, path, zxid);
         deliveries.add(() -> watcher.accept(event));
     }

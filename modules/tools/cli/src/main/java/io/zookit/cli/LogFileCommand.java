@@ -166,7 +166,7 @@ final class LogFileCommand implements Callable<Integer> {
             int count = 0;
             copy.write(log.headerBytes());
             for (ApacheLog.Entry entry = log.next(); entry != null; entry = log.next()) {
-                char answer = entry.isSound() ? 'n' : yes ? 'y' : ask(entry, answers, out);
+                char answer = entry.isSound() ? 'n' : yes ? 'y' : prompt(entry, answers, out);
                 if (answer == 'a') {
                     return false;
                 }
@@ -228,7 +228,7 @@ final class LogFileCommand implements Callable<Integer> {
         return stays;
     }
 
-    private char ask(ApacheLog.Entry entry, BufferedReader answers, PrintWriter out) throws IOException {
+    private char prompt(ApacheLog.Entry entry, BufferedReader answers, PrintWriter out) throws IOException {
         out.println("CRC ERROR - " + text.line(entry));
         while (true) {
             out.print("Would you like to fix it (Yes/No/Abort) ? ");

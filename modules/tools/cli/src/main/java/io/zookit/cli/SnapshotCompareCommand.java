@@ -77,7 +77,7 @@ final class SnapshotCompareCommand implements Callable<Integer> {
         SubtreeSizes right = read(rightFile, out);
         Comparison comparison = new Comparison(left, right, out);
         if (interactive) {
-            ask(comparison, out);
+            prompt(comparison, out);
         } else {
             out.println("Printing analysis for nodes difference larger than " + bytes
                     + " bytes or node count difference larger than " + nodes + ".");
@@ -110,7 +110,7 @@ final class SnapshotCompareCommand implements Callable<Integer> {
         return sums.countByLevel().size();
     }
 
-    private void ask(Comparison comparison, PrintWriter out) throws IOException {
+    private void prompt(Comparison comparison, PrintWriter out) throws IOException {
         BufferedReader answers = Main.answers();
         int depth = 0;
         while (depth < comparison.levels) {

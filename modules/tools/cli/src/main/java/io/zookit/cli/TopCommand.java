@@ -33,7 +33,7 @@ final class TopCommand implements Callable<Integer> {
 
     private static final String SECURE = "https://";
     private static final String EMPTY_SCREEN = "\u001b[H\u001b[2J";
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final int ANSWER_BYTES_MAX = 16 << 20;
     private static final int COUNT_MAX = 100;
 
@@ -80,7 +80,7 @@ final class TopCommand implements Callable<Integer> {
         boolean screen = Console.require(main).properties().containsKey(SCREEN_PROPERTY) && !json && seconds > 0;
         PrintWriter out = line.commandLine().getOut();
         while (true) {
-            String answer = ask(line);
+            String answer = fetch(line);
             if (json) {
                 out.println(answer);
                 out.flush();
@@ -99,7 +99,7 @@ final class TopCommand implements Callable<Integer> {
         }
     }
 
-    private String ask(CommandSpec line) {
+    private String fetch(CommandSpec line) {
         URL page;
         try {
             String place = server.startsWith(SECURE) ? server : "http://" + server;
@@ -112,8 +112,8 @@ final class TopCommand implements Callable<Integer> {
             if (connection instanceof HttpsURLConnection secure) {
                 protect(secure, line);
             }
-            connection.setConnectTimeout(PATIENCE_MILLIS);
-            connection.setReadTimeout(PATIENCE_MILLIS);
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
             boolean answered = connection.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST;
             try (InputStream body = answered ? connection.getInputStream() : connection.getErrorStream()) {
                 return body == null ? "" : new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);

@@ -95,13 +95,13 @@ class TopCommandTest {
         try (Socket client = port.accept()) {
             BufferedReader request =
                     new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
-            boolean asked = request.readLine().startsWith("GET /commands/top?");
+            boolean isTopRequest = request.readLine().startsWith("GET /commands/top?");
             while (!request.readLine().isEmpty()) {
                 // The headers do not matter.
             }
             String head = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n\r\n";
             client.getOutputStream().write((head + body).getBytes(StandardCharsets.US_ASCII));
-            return asked;
+            return isTopRequest;
         }
     }
 

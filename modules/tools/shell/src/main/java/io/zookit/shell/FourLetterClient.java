@@ -18,7 +18,7 @@ public final class FourLetterClient {
      *
      * @return the complete response
      */
-    public static String ask(String host, int port, String word) throws IOException {
+    public static String send(String host, int port, String word) throws IOException {
         try (Socket socket = connected(host, port)) {
             return answer(socket, word);
         }
@@ -31,7 +31,7 @@ public final class FourLetterClient {
      * @throws IllegalArgumentException if a property is invalid; the message gives the reason
      * @throws IOException if there is no response; the message is for users
      */
-    public static String askByTls(String host, int port, String word, Map<String, String> properties)
+    public static String sendOverTls(String host, int port, String word, Map<String, String> properties)
             throws IOException {
         SecureSockets sockets = SecureSockets.of(properties);
         try (Socket plain = connected(host, port);

@@ -300,8 +300,8 @@ final class Shell implements AutoCloseable {
     }
 
     /** Sets the confirmation prompt for large deletions. Without a prompt, such deletions proceed unconfirmed. */
-    void onConfirmation(Predicate<String> asking) {
-        confirmation = asking;
+    void onConfirmation(Predicate<String> prompt) {
+        confirmation = prompt;
     }
 
     /** Returns whether large deletions need confirmation. */

@@ -46,7 +46,7 @@ final class WatchCommand extends ExtendedCommand {
             for (long printed = 0; printed < count; printed++) {
                 print(shell, next(shell, events));
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             shell.err().println("No longer watching " + top);
         } finally {
             // unwatch() also cancels the watch if its request is still waiting for a server. It does not affect watches

@@ -12,23 +12,23 @@ import java.util.stream.Collectors;
  * The status of all members at one point in time. A member that did not report its status is treated as not serving.
  */
 final class Ensemble {
-    private final List<MemberAddress> places;
+    private final List<MemberAddress> addresses;
     private final Map<MemberAddress, MemberStatus> reports;
 
-    private Ensemble(List<MemberAddress> places, Map<MemberAddress, MemberStatus> reports) {
-        this.places = places;
+    private Ensemble(List<MemberAddress> addresses, Map<MemberAddress, MemberStatus> reports) {
+        this.addresses = addresses;
         this.reports = reports;
     }
 
     /** Queries each member once. */
-    static Ensemble look(List<MemberAddress> places, Function<MemberAddress, Optional<MemberStatus>> ask) {
+    static Ensemble query(List<MemberAddress> addresses, Function<MemberAddress, Optional<MemberStatus>> statusQuery) {
         Map<MemberAddress, MemberStatus> reports = new LinkedHashMap<>();
-        places.forEach(place -> ask.apply(place).ifPresent(report -> reports.put(place, report)));
-        return new Ensemble(places, reports);
+        addresses.forEach(address -> statusQuery.apply(address).ifPresent(report -> reports.put(address, report)));
+        return new Ensemble(addresses, reports);
     }
 
-    Optional<MemberStatus> report(MemberAddress place) {
-        return Optional.ofNullable(reports.get(place));
+    Optional<MemberStatus> report(MemberAddress address) {
+        return Optional.ofNullable(reports.get(address));
     }
 
     /** Returns the total number of client connections. */
@@ -45,20 +45,20 @@ final class Ensemble {
     }
 
     /** Returns whether a member has reached a zxid. */
-    boolean has(MemberAddress place, long zxid) {
-        return report(place)
+    boolean has(MemberAddress address, long zxid) {
+        return report(address)
                 .filter(report -> Long.compareUnsigned(report.zxid(), zxid) >= 0)
                 .isPresent();
     }
 
     /** Returns why no member may be stopped now, or empty if one may. */
     Optional<String> reasonToWait() {
-        for (MemberAddress place : places) {
-            MemberStatus report = reports.get(place);
+        for (MemberAddress address : addresses) {
+            MemberStatus report = reports.get(address);
             if (report == null) {
-                return Optional.of(place + " is not serving");
+                return Optional.of(address + " is not serving");
             } else if (!report.isMember()) {
-                return Optional.of(place + " reports mode " + report.mode() + " and is not an ensemble member");
+                return Optional.of(address + " reports mode " + report.mode() + " and is not an ensemble member");
             }
         }
         long leaders = reports.values().stream().filter(MemberStatus::leads).count();
@@ -101,11 +101,11 @@ final class Ensemble {
 
     /** Returns a human-readable table with one line per member. */
     String table() {
-        return places.stream()
-                .map(place -> "  %-28s %s"
+        return addresses.stream()
+                .map(address -> "  %-28s %s"
                         .formatted(
-                                place,
-                                report(place)
+                                address,
+                                report(address)
                                         .map(report -> "%-9s %s, version %s, %d connections"
                                                 .formatted(
                                                         report.mode(),

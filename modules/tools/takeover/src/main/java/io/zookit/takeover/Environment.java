@@ -14,19 +14,19 @@ interface Environment {
     int NO_VERDICT = -1;
 
     /** Queries a member's status. Returns empty if it is not serving. */
-    Optional<MemberStatus> ask(MemberAddress place);
+    Optional<MemberStatus> status(MemberAddress address);
 
     /** Returns whether a member has rejected the status query because {@code srvr} is not whitelisted. */
-    boolean mayNotAnswer(MemberAddress place);
+    boolean mayNotAnswer(MemberAddress address);
 
     /** Reads the membership from a member. Returns empty if that fails. */
-    Optional<Membership> members(MemberAddress place);
+    Optional<Membership> members(MemberAddress address);
 
     /** Runs the operator's command that checks, stops or starts a server at an address, and returns its exit code. */
-    int run(Action action, ServerKind kind, MemberAddress place);
+    int run(Action action, ServerKind kind, MemberAddress address);
 
     /** Prints a message for the operator. */
-    void say(String text);
+    void print(String text);
 
     /** Prompts the operator to choose one of the words. Without input, returns the first. */
     String choose(String question, List<String> words);

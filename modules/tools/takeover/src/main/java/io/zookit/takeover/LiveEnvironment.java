@@ -39,7 +39,7 @@ final class LiveEnvironment implements Environment {
     record Purpose(Action action, ServerKind kind) {}
 
     private final Map<Purpose, String> commands;
-    private final long patienceMillis;
+    private final long timeoutMillis;
     private final PrintStream output;
     private final Optional<BufferedReader> answers;
     /** The members that have rejected {@code srvr}. Each is reported once. */
@@ -49,26 +49,26 @@ final class LiveEnvironment implements Environment {
 
     /**
      * @param commands the shell command for each purpose; {@code ZK_HOST} and {@code ZK_PORT} identify the member
-     * @param patienceMillis the timeout of a command
+     * @param timeoutMillis the timeout of a command
      * @param answers the operator's input, or empty to run without prompts
      */
     LiveEnvironment(
-            Map<Purpose, String> commands, long patienceMillis, PrintStream output, Optional<BufferedReader> answers) {
+            Map<Purpose, String> commands, long timeoutMillis, PrintStream output, Optional<BufferedReader> answers) {
         this.commands = Map.copyOf(commands);
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
         this.output = output;
         this.answers = answers;
     }
 
     @Override
-    public Optional<MemberStatus> ask(MemberAddress place) {
+    public Optional<MemberStatus> status(MemberAddress address) {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(ANSWER_MILLIS);
-            socket.connect(new InetSocketAddress(place.host(), place.port()), ANSWER_MILLIS);
+            socket.connect(new InetSocketAddress(address.host(), address.port()), ANSWER_MILLIS);
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
-            if (answer.contains(REFUSED) && refusing.add(place)) {
-                say("note: " + place + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
+            if (answer.contains(REFUSED) && refusing.add(address)) {
+                print("note: " + address + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
             return MemberStatus.parse(answer);
@@ -78,46 +78,46 @@ final class LiveEnvironment implements Environment {
     }
 
     @Override
-    public boolean mayNotAnswer(MemberAddress place) {
-        return refusing.contains(place);
+    public boolean mayNotAnswer(MemberAddress address) {
+        return refusing.contains(address);
     }
 
     @Override
-    public Optional<Membership> members(MemberAddress place) {
+    public Optional<Membership> members(MemberAddress address) {
         ClientOptions options =
-                ClientOptions.of(place.toString()).withSessionTimeout(Duration.ofMillis(2L * ANSWER_MILLIS));
+                ClientOptions.of(address.toString()).withSessionTimeout(Duration.ofMillis(2L * ANSWER_MILLIS));
         try (Client client = Client.connect(options)) {
             Data configuration = client.get(CONFIGURATION, null).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
             byte[] bytes = configuration.bytes();
             return Optional.of(
                     Membership.of(client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8)));
         } catch (ExecutionException | TimeoutException refused) {
-            if (reticent.add(place)) {
-                say("note: " + place + " does not let clients read the membership (" + CONFIGURATION
+            if (reticent.add(address)) {
+                print("note: " + address + " does not let clients read the membership (" + CONFIGURATION
                         + "). Unlisted members, groups and weights are not taken into account.");
             }
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while querying " + place + " for its status", e);
+            throw new IllegalStateException("interrupted while querying " + address + " for its status", e);
         }
     }
 
     @Override
-    public int run(Action action, ServerKind kind, MemberAddress place) {
+    public int run(Action action, ServerKind kind, MemberAddress address) {
         String command = commands.get(new Purpose(action, kind));
         if (command == null) {
             throw new IllegalStateException("no command is configured to " + action + " " + kind);
         }
-        return action == Action.DERIVED_CHECK ? runDerivedCheck(command, place) : run(command, place, Redirect.INHERIT);
+        return action == Action.DERIVED_CHECK ? runDerivedCheck(command, address) : run(command, address, Redirect.INHERIT);
     }
 
     /** Runs a generated check, and returns its exit code if that is conclusive. */
-    private int runDerivedCheck(String command, MemberAddress place) {
+    private int runDerivedCheck(String command, MemberAddress address) {
         try {
             Path file = Files.createTempFile("zookit-check-", ".txt");
             try {
-                int code = run(command, place, Redirect.to(file.toFile()));
+                int code = run(command, address, Redirect.to(file.toFile()));
                 String report = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 output.print(report);
                 return DerivedCheck.isConclusive(code, report) ? code : NO_VERDICT;
@@ -129,23 +129,23 @@ final class LiveEnvironment implements Environment {
         }
     }
 
-    private int run(String command, MemberAddress place, Redirect standardOutput) {
+    private int run(String command, MemberAddress address, Redirect standardOutput) {
         // Do not pass the terminal's input to the command, because ssh would consume the operator's responses.
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(Redirect.from(new java.io.File("/dev/null")))
                 .redirectOutput(standardOutput)
                 .redirectError(Redirect.INHERIT)
                 .redirectErrorStream(!standardOutput.equals(Redirect.INHERIT));
-        builder.environment().put("ZK_HOST", place.host());
-        builder.environment().put("ZK_PORT", Integer.toString(place.port()));
+        builder.environment().put("ZK_HOST", address.host());
+        builder.environment().put("ZK_PORT", Integer.toString(address.port()));
         output.flush();
         try {
             Process process = builder.start();
-            if (!process.waitFor(patienceMillis, TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
                 // Also stop the shell's children. They could otherwise start a server next to the restored one.
                 process.descendants().forEach(ProcessHandle::destroy);
                 process.destroy();
-                say("The command timed out: " + command);
+                print("The command timed out: " + command);
                 return 124;
             }
             return process.exitValue();
@@ -158,7 +158,7 @@ final class LiveEnvironment implements Environment {
     }
 
     @Override
-    public void say(String text) {
+    public void print(String text) {
         output.println(text);
         output.flush();
     }
@@ -169,7 +169,7 @@ final class LiveEnvironment implements Environment {
             return words.get(0);
         }
         while (true) {
-            say(question);
+            print(question);
             output.print(String.join(" / ", words) + "? ");
             output.flush();
             try {

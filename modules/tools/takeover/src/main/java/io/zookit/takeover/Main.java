@@ -24,7 +24,7 @@ public final class Main {
     private static final int EXIT_NORMAL = 0;
     private static final int EXIT_NOT_DONE = 1;
     private static final int EXIT_INVALID = 2;
-    private static final int PATIENCE_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 300;
     private static final String CHECK_OPTION = "--check-zookit";
 
     /** The options that supply the stop and start commands. */
@@ -58,9 +58,9 @@ public final class Main {
     }
 
     private static int run(ParseResult parsed, PrintStream output, BufferedReader input) {
-        List<MemberAddress> places = new ArrayList<>();
+        List<MemberAddress> addresses = new ArrayList<>();
         for (String member : parsed.matchedPositionalValue(0, "").split(",", -1)) {
-            places.add(MemberAddress.parse(member.strip()));
+            addresses.add(MemberAddress.parse(member.strip()));
         }
         Map<Purpose, String> commands = new HashMap<>();
         COMMANDS.forEach((option, purpose) -> {
@@ -74,22 +74,22 @@ public final class Main {
                 ? Optional.of(parsed.matchedOptionValue(CHECK_OPTION, ""))
                 : DerivedCheck.of(parsed.matchedOptionValue("--start-zookit", ""));
         checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
-        boolean asks = !parsed.hasMatchedOption("--yes");
-        long patienceMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", PATIENCE_SECONDS));
-        Environment site =
-                new LiveEnvironment(commands, patienceMillis, output, asks ? Optional.of(input) : Optional.empty());
-        Takeover takeover = new Takeover(places, site, patienceMillis);
+        boolean interactive = !parsed.hasMatchedOption("--yes");
+        long timeoutMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", TIMEOUT_SECONDS));
+        Environment environment =
+                new LiveEnvironment(commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
+        Takeover takeover = new Takeover(addresses, environment, timeoutMillis);
         ServerKind target = parsed.hasMatchedOption("--back") ? ServerKind.APACHE : ServerKind.ZOOKIT;
         boolean canExchange = exchangeCommands == COMMANDS.size();
         if (!takeover.plan(target) && !(canExchange && takeover.startMissing() && takeover.plan(target))) {
             return EXIT_NOT_DONE;
         }
         if (target == ServerKind.ZOOKIT && checkCommand.isEmpty()) {
-            site.say("Warning: the members' configurations were not checked. Add " + CHECK_OPTION
+            environment.print("Warning: the members' configurations were not checked. Add " + CHECK_OPTION
                     + " with a command that runs zkTool.sh check-config on each member.");
         } else if (target == ServerKind.ZOOKIT) {
             if (check == Action.DERIVED_CHECK) {
-                site.say("Check derived from --start-zookit (" + CHECK_OPTION + " overrides it): "
+                environment.print("Check derived from --start-zookit (" + CHECK_OPTION + " overrides it): "
                         + checkCommand.orElseThrow());
             }
             if (!takeover.checkConfigurations(check)) {
@@ -97,7 +97,7 @@ public final class Main {
             }
         }
         if (exchangeCommands == 0) {
-            site.say(
+            environment.print(
                     "Nothing was changed. To migrate, pass the commands that stop and start your servers; see --help.");
             return EXIT_NORMAL;
         }
@@ -106,7 +106,7 @@ public final class Main {
                     + String.join(", ", COMMANDS.keySet().stream().sorted().toList())
                     + ", so that a failed step can be rolled back");
         }
-        if (asks && !site.choose("Begin?", List.of("no", "yes")).equals("yes")) {
+        if (interactive && !environment.choose("Begin?", List.of("no", "yes")).equals("yes")) {
             return EXIT_NOT_DONE;
         }
         return takeover.run(target) ? EXIT_NORMAL : EXIT_NOT_DONE;
@@ -155,7 +155,7 @@ public final class Main {
                 .type(int.class)
                 .paramLabel("SECONDS")
                 .description(
-                        "The timeout for a member to stop, start or synchronize (default " + PATIENCE_SECONDS + ").")
+                        "The timeout for a member to stop, start or synchronize (default " + TIMEOUT_SECONDS + ").")
                 .build());
         command.addOption(OptionSpec.builder("-h", "--help")
                 .arity("0")

@@ -61,14 +61,14 @@ record Membership(long self, SortedMap<Long, String> members, Quorum quorum) {
     /**
      * Checks the membership against the addresses that the operator has given.
      *
-     * @param told the membership reported by each address; empty if it could not be read
+     * @param memberships the membership reported by each address; empty if it could not be read
      * @return a description of the problem, or empty if each member appears to be listed exactly once
      */
-    static Optional<String> flaw(Map<MemberAddress, Optional<Membership>> told) {
+    static Optional<String> flaw(Map<MemberAddress, Optional<Membership>> memberships) {
         Map<Long, MemberAddress> named = new HashMap<>();
         SortedMap<Long, String> members = new TreeMap<>();
         long silent = 0;
-        for (Map.Entry<MemberAddress, Optional<Membership>> entry : told.entrySet()) {
+        for (Map.Entry<MemberAddress, Optional<Membership>> entry : memberships.entrySet()) {
             if (entry.getValue().isEmpty()) {
                 silent++;
                 continue;

@@ -25,9 +25,9 @@ final class Takeover {
     private static final String APACHE = "apache";
     private static final String BY_GROUPS = ", according to the groups and weights in /zookeeper/config";
 
-    private final List<MemberAddress> places;
-    private final Environment site;
-    private final long patienceMillis;
+    private final List<MemberAddress> addresses;
+    private final Environment environment;
+    private final long timeoutMillis;
 
     /** A step has failed; the message gives the reason. */
     private static final class StepException extends Exception {
@@ -39,17 +39,17 @@ final class Takeover {
     }
 
     /**
-     * @param places the addresses of all members, including observers
-     * @param patienceMillis how long a member may take to stop, start or catch up
+     * @param addresses the addresses of all members, including observers
+     * @param timeoutMillis how long a member may take to stop, start or catch up
      */
-    Takeover(List<MemberAddress> places, Environment site, long patienceMillis) {
-        this.places = places;
-        this.site = site;
-        this.patienceMillis = patienceMillis;
+    Takeover(List<MemberAddress> addresses, Environment environment, long timeoutMillis) {
+        this.addresses = addresses;
+        this.environment = environment;
+        this.timeoutMillis = timeoutMillis;
     }
 
-    private Ensemble look() {
-        return Ensemble.look(places, site::ask);
+    private Ensemble queryEnsemble() {
+        return Ensemble.query(addresses, environment::status);
     }
 
     /**
@@ -58,28 +58,28 @@ final class Takeover {
      * @return whether the migration can start now
      */
     boolean plan(ServerKind target) {
-        Ensemble now = look();
-        site.say("The ensemble:\n" + now.table());
-        Map<MemberAddress, Optional<Membership>> told = new LinkedHashMap<>();
-        for (MemberAddress place : places) {
-            told.put(place, now.report(place).isPresent() ? site.members(place) : Optional.empty());
+        Ensemble now = queryEnsemble();
+        environment.print("The ensemble:\n" + now.table());
+        Map<MemberAddress, Optional<Membership>> memberships = new LinkedHashMap<>();
+        for (MemberAddress address : addresses) {
+            memberships.put(address, now.report(address).isPresent() ? environment.members(address) : Optional.empty());
         }
         // An unlisted member would be left out of both the quorum calculation and the migration.
-        Optional<String> reason = Membership.flaw(told).or(now::reasonToWait).or(() -> now.toBecome(target).stream()
-                .flatMap(place -> reasonToKeep(place, told.getOrDefault(place, Optional.empty())).stream())
+        Optional<String> reason = Membership.flaw(memberships).or(now::reasonToWait).or(() -> now.toBecome(target).stream()
+                .flatMap(address -> reasonToKeep(address, memberships.getOrDefault(address, Optional.empty())).stream())
                 .findFirst());
         if (reason.isPresent()) {
-            site.say("Cannot migrate now: " + reason.get() + ".");
+            environment.print("Cannot migrate now: " + reason.get() + ".");
             return false;
         }
         List<MemberAddress> next = now.toBecome(target);
         if (next.isEmpty()) {
-            site.say("All members run " + target + ".");
+            environment.print("All members run " + target + ".");
             return true;
         }
-        site.say("Members to migrate to " + target + ", in order: "
+        environment.print("Members to migrate to " + target + ", in order: "
                 + String.join(", ", next.stream().map(MemberAddress::toString).toList()) + ".\n"
-                + (told.values().stream().anyMatch(Takeover::hasGroups)
+                + (memberships.values().stream().anyMatch(Takeover::hasGroups)
                         ? "During each step the others have a quorum" + BY_GROUPS + "."
                         : "The quorum is " + now.quorum() + " of " + now.voters() + " voters, and " + (now.voters() - 1)
                                 + " keep serving during each step.")
@@ -94,34 +94,34 @@ final class Takeover {
      */
     boolean checkConfigurations(Action check) {
         List<String> failed = new ArrayList<>();
-        for (MemberAddress place : look().toBecome(ServerKind.ZOOKIT)) {
-            site.say("Checking the configuration of " + place + ".");
-            int code = site.run(check, ServerKind.ZOOKIT, place);
+        for (MemberAddress address : queryEnsemble().toBecome(ServerKind.ZOOKIT)) {
+            environment.print("Checking the configuration of " + address + ".");
+            int code = environment.run(check, ServerKind.ZOOKIT, address);
             if (check == Action.DERIVED_CHECK && code == Environment.NO_VERDICT) {
-                site.say("Warning: the configuration of " + place + " was not checked, because check-config could not"
+                environment.print("Warning: the configuration of " + address + " was not checked, because check-config could not"
                         + " be run there. Supply a command that runs it with --check-zookit.");
             } else if (code != 0) {
-                failed.add(place + " (exit code " + code + ")");
+                failed.add(address + " (exit code " + code + ")");
             }
         }
         if (!failed.isEmpty()) {
-            site.say("The check failed for " + String.join(", ", failed)
+            environment.print("The check failed for " + String.join(", ", failed)
                     + ". No member was stopped. Fix the findings above and run this command again.");
         }
         return failed.isEmpty();
     }
 
-    private static boolean hasGroups(Optional<Membership> told) {
-        return told.filter(members -> members.quorum().areGroupsGiven()).isPresent();
+    private static boolean hasGroups(Optional<Membership> membership) {
+        return membership.filter(members -> members.quorum().areGroupsGiven()).isPresent();
     }
 
     /**
      * Returns why the membership does not allow a member to be stopped even if all others are serving, or empty if no
      * such reason is known.
      */
-    private static Optional<String> reasonToKeep(MemberAddress place, Optional<Membership> told) {
-        return told.filter(members -> !members.canSpareSelf())
-                .map(members -> "without " + place + " the others have no quorum" + BY_GROUPS
+    private static Optional<String> reasonToKeep(MemberAddress address, Optional<Membership> membership) {
+        return membership.filter(members -> !members.canSpareSelf())
+                .map(members -> "without " + address + " the others have no quorum" + BY_GROUPS
                         + ". First change the groups and weights so that any one member can be stopped");
     }
 
@@ -133,16 +133,16 @@ final class Takeover {
      */
     boolean startMissing() {
         boolean started = false;
-        for (MemberAddress place : places) {
-            if (site.ask(place).isPresent() || site.mayNotAnswer(place)) {
+        for (MemberAddress address : addresses) {
+            if (environment.status(address).isPresent() || environment.mayNotAnswer(address)) {
                 continue;
             }
-            String answer = site.choose(
-                    place
+            String answer = environment.choose(
+                    address
                             + " is not serving, possibly because an earlier migration was interrupted.\nend: exit; zookit: start"
                             + " Zookit on that member; apache: start Apache ZooKeeper on that member",
                     List.of(END, ZOOKIT, APACHE));
-            if (answer.equals(END) || !restore(place, answer.equals(ZOOKIT) ? ServerKind.ZOOKIT : ServerKind.APACHE)) {
+            if (answer.equals(END) || !restore(address, answer.equals(ZOOKIT) ? ServerKind.ZOOKIT : ServerKind.APACHE)) {
                 return false;
             }
             started = true;
@@ -162,23 +162,23 @@ final class Takeover {
                 Ensemble now = awaitAll();
                 List<MemberAddress> left = now.toBecome(target);
                 if (left.isEmpty()) {
-                    site.say("All members run " + target + ".");
+                    environment.print("All members run " + target + ".");
                     return true;
                 }
                 next = left.get(0);
                 exchange(next, target, now);
                 if (!clientsAreBack(now.connections())) {
-                    String answer = site.choose("end: exit; on: continue; " + back(target), List.of(END, ON, BACK));
+                    String answer = environment.choose("end: exit; on: continue; " + back(target), List.of(END, ON, BACK));
                     if (!answer.equals(ON)) {
                         return answer.equals(BACK) && hasTurnedRoundTwice(target);
                     }
                 }
             } catch (StepException failure) {
-                site.say("Failed: " + failure.getMessage() + ".");
+                environment.print("Failed: " + failure.getMessage() + ".");
                 if (next != null && !restore(next, target.other())) {
                     return false;
                 }
-                String answer = site.choose("end: exit; again: retry; " + back(target), List.of(END, AGAIN, BACK));
+                String answer = environment.choose("end: exit; again: retry; " + back(target), List.of(END, AGAIN, BACK));
                 if (!answer.equals(AGAIN)) {
                     return answer.equals(BACK) && hasTurnedRoundTwice(target);
                 }
@@ -194,7 +194,7 @@ final class Takeover {
         if (run(target.other())) {
             return false;
         }
-        Ensemble now = look();
+        Ensemble now = queryEnsemble();
         return now.reasonToWait().isEmpty() && now.toBecome(target).isEmpty();
     }
 
@@ -202,30 +202,30 @@ final class Takeover {
         return "back: migrate all members to " + target.other() + " again";
     }
 
-    private void exchange(MemberAddress place, ServerKind target, Ensemble before) throws StepException {
-        Optional<Membership> told = site.members(place);
-        Optional<String> reason = reasonToKeep(place, told);
+    private void exchange(MemberAddress address, ServerKind target, Ensemble before) throws StepException {
+        Optional<Membership> membership = environment.members(address);
+        Optional<String> reason = reasonToKeep(address, membership);
         if (reason.isPresent()) {
             throw new StepException(reason.get());
         }
-        boolean votes = before.report(place).filter(MemberStatus::votes).isPresent();
-        site.say("Stopping %s. %d of %d voters keep serving, and %s."
+        boolean votes = before.report(address).filter(MemberStatus::votes).isPresent();
+        environment.print("Stopping %s. %d of %d voters keep serving, and %s."
                 .formatted(
-                        place,
+                        address,
                         before.voters() - (votes ? 1 : 0),
                         before.voters(),
-                        hasGroups(told) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
-        command(Action.STOP, target.other(), place);
+                        hasGroups(membership) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
+        command(Action.STOP, target.other(), address);
         await(
-                place + " has stopped and another member is the leader",
-                now -> now.report(place).isEmpty() && now.isLed());
-        command(Action.START, target, place);
-        await(place + " serves as " + target, now -> now.report(place)
+                address + " has stopped and another member is the leader",
+                now -> now.report(address).isEmpty() && now.isLed());
+        command(Action.START, target, address);
+        await(address + " serves as " + target, now -> now.report(address)
                 .filter(report -> report.kind() == target && report.isMember())
                 .isPresent());
-        long newest = look().newestZxid();
-        await(place + " has synchronized", now -> now.has(place, newest));
-        site.say(place + " now runs " + target + ".");
+        long newest = queryEnsemble().newestZxid();
+        await(address + " has synchronized", now -> now.has(address, newest));
+        environment.print(address + " now runs " + target + ".");
     }
 
     /**
@@ -237,20 +237,20 @@ final class Takeover {
             Ensemble now = await(
                     "the clients have reconnected (" + before + " connections before)",
                     each -> each.connections() * 10L >= before * 9L);
-            site.say(
+            environment.print(
                     "The ensemble has " + now.connections() + " client connections (" + before + " before this step).");
             return true;
         } catch (StepException late) {
-            site.say("Check your clients: " + late.getMessage() + ".");
+            environment.print("Check your clients: " + late.getMessage() + ".");
             return false;
         }
     }
 
-    private void command(Action action, ServerKind kind, MemberAddress place) throws StepException {
-        int code = site.run(action, kind, place);
+    private void command(Action action, ServerKind kind, MemberAddress address) throws StepException {
+        int code = environment.run(action, kind, address);
         if (code != 0) {
             throw new StepException("the command to " + (action == Action.STOP ? "stop" : "start") + " " + kind + " at "
-                    + place + " ended with exit code " + code);
+                    + address + " ended with exit code " + code);
         }
     }
 
@@ -260,43 +260,43 @@ final class Takeover {
         long newest = now.newestZxid();
         return await(
                 "all members have the same data",
-                each -> each.reasonToWait().isEmpty() && places.stream().allMatch(place -> each.has(place, newest)));
+                each -> each.reasonToWait().isEmpty() && addresses.stream().allMatch(address -> each.has(address, newest)));
     }
 
     private Ensemble await(String what, Predicate<Ensemble> holds) throws StepException {
-        long end = site.nowMillis() + patienceMillis;
+        long end = environment.nowMillis() + timeoutMillis;
         while (true) {
-            Ensemble now = look();
+            Ensemble now = queryEnsemble();
             if (holds.test(now)) {
                 return now;
             }
-            if (site.nowMillis() >= end) {
+            if (environment.nowMillis() >= end) {
                 throw new StepException("timed out waiting until " + what + "; current status:\n" + now.table());
             }
-            site.pause();
+            environment.pause();
         }
     }
 
     /** Starts a server of the given kind again, unless one is still serving. */
-    private boolean restore(MemberAddress place, ServerKind kind) {
-        Optional<MemberStatus> now = site.ask(place);
+    private boolean restore(MemberAddress address, ServerKind kind) {
+        Optional<MemberStatus> now = environment.status(address);
         if (now.filter(report -> report.kind() == kind).isPresent()) {
             return true;
         }
         try {
             // Stop the other kind of server, because that server may still be starting. The stop command is harmless if
             // that server is not running.
-            site.run(Action.STOP, kind.other(), place);
+            environment.run(Action.STOP, kind.other(), address);
             // Wait for the stop, because two servers running on the same data would corrupt it.
-            await(place + " has stopped", each -> each.report(place).isEmpty());
-            command(Action.START, kind, place);
-            await(place + " serves as " + kind, each -> each.report(place)
+            await(address + " has stopped", each -> each.report(address).isEmpty());
+            command(Action.START, kind, address);
+            await(address + " serves as " + kind, each -> each.report(address)
                     .filter(report -> report.kind() == kind)
                     .isPresent());
-            site.say(place + " runs " + kind + " again.");
+            environment.print(address + " runs " + kind + " again.");
             return true;
         } catch (StepException failure) {
-            site.say(place + " needs manual recovery: " + failure.getMessage() + ".");
+            environment.print(address + " needs manual recovery: " + failure.getMessage() + ".");
             return false;
         }
     }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TakeoverTest {
-    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
-    private final PaperSite site = new PaperSite(ServerKind.APACHE, "a", "b", "c");
-    private final Takeover takeover = new Takeover(site.places(), site, PATIENCE_MILLIS);
+    private final FakeEnvironment environment = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c");
+    private final Takeover takeover = new Takeover(environment.addresses(), environment, TIMEOUT_MILLIS);
 
-    private String said() {
-        return String.join("\n", site.said);
+    private String printed() {
+        return String.join("\n", environment.printed);
     }
 
     @Test
@@ -31,68 +31,68 @@ class TakeoverTest {
                         "START Zookit c",
                         "STOP Apache ZooKeeper a",
                         "START Zookit a"),
-                site.done);
-        assertTrue(said().contains("2 of 3 voters keep serving, and the quorum is 2."), said());
+                environment.done);
+        assertTrue(printed().contains("2 of 3 voters keep serving, and the quorum is 2."), printed());
     }
 
     @Test
     void everyConfigurationIsCheckedAndEveryFailureIsNamed() {
         assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
-        assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), site.done);
-        site.broken.addAll(List.of(MemberAddress.parse("a"), MemberAddress.parse("b")));
+        assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), environment.done);
+        environment.broken.addAll(List.of(MemberAddress.parse("a"), MemberAddress.parse("b")));
         assertFalse(takeover.checkConfigurations(Environment.Action.CHECK));
-        assertTrue(said().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), said());
+        assertTrue(printed().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), printed());
     }
 
     @Test
     void aDerivedCheckStopsTheMigrationOnlyIfItCouldRun() {
         assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
-        assertTrue(said().contains("the configuration of a:2181 was not checked"), said());
-        site.broken.add(MemberAddress.parse("b"));
+        assertTrue(printed().contains("the configuration of a:2181 was not checked"), printed());
+        environment.broken.add(MemberAddress.parse("b"));
         assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
-        assertTrue(said().contains("failed for b:2181 (exit code 2)."), said());
+        assertTrue(printed().contains("failed for b:2181 (exit code 2)."), printed());
     }
 
     @Test
     void observersAreExchangedFirst() {
-        PaperSite four = new PaperSite(ServerKind.APACHE, "a", "b", "c", "d").observer("d");
-        assertTrue(new Takeover(four.places(), four, PATIENCE_MILLIS).run(ServerKind.ZOOKIT));
+        FakeEnvironment four = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c", "d").observer("d");
+        assertTrue(new Takeover(four.addresses(), four, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
         assertEquals("STOP Apache ZooKeeper d", four.done.get(0));
     }
 
     @Test
     void nothingIsStoppedWhileAMemberIsMissing() {
-        List<MemberAddress> places = site.places();
-        site.run(Environment.Action.STOP, ServerKind.APACHE, places.get(2));
-        site.done.clear();
+        List<MemberAddress> addresses = environment.addresses();
+        environment.run(Environment.Action.STOP, ServerKind.APACHE, addresses.get(2));
+        environment.done.clear();
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of(), site.done);
-        assertTrue(said().contains("c:2181 is not serving"), said());
+        assertEquals(List.of(), environment.done);
+        assertTrue(printed().contains("c:2181 is not serving"), printed());
     }
 
     /** Reason: the stop of the member with half of the weight ends the service, though two of three members are left. */
     @Test
     void aMemberWithoutWhichNoOtherCanDecideIsNotStopped() {
-        site.groups = "group.1=1:2:3\nweight.1=2\nweight.2=1\nweight.3=1\n";
+        environment.groups = "group.1=1:2:3\nweight.1=2\nweight.2=1\nweight.3=1\n";
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
-        assertTrue(said().contains("without a:2181 the others have no quorum"), said());
+        assertTrue(printed().contains("without a:2181 the others have no quorum"), printed());
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertFalse(site.done.contains("STOP Apache ZooKeeper a"), site.done::toString);
+        assertFalse(environment.done.contains("STOP Apache ZooKeeper a"), environment.done::toString);
     }
 
     @Test
     void membersAreCountedByTheirGroups() {
-        PaperSite six = new PaperSite(ServerKind.APACHE, "a", "b", "c", "d", "e", "f");
+        FakeEnvironment six = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c", "d", "e", "f");
         six.groups = "group.1=1:2\ngroup.2=3:4\ngroup.3=5:6\n";
-        Takeover grouped = new Takeover(six.places(), six, PATIENCE_MILLIS);
+        Takeover grouped = new Takeover(six.addresses(), six, TIMEOUT_MILLIS);
         assertTrue(grouped.plan(ServerKind.ZOOKIT));
         assertTrue(grouped.run(ServerKind.ZOOKIT));
         assertTrue(
-                six.said.contains(
+                six.printed.contains(
                         "Stopping b:2181. 5 of 6 voters keep serving, and have a quorum, according to the groups"
                                 + " and weights in /zookeeper/config."),
-                six.said::toString);
+                six.printed::toString);
         six.groups = "group.1=1:2\ngroup.2=3:4:5:6\n";
         assertFalse(grouped.plan(ServerKind.APACHE), "a group of two needs both");
     }
@@ -101,13 +101,13 @@ class TakeoverTest {
     @Test
     void aMemberThatIsDownIsStartedOnRequest() {
         MemberAddress down = MemberAddress.parse("c");
-        site.run(Environment.Action.STOP, ServerKind.APACHE, down);
-        site.done.clear();
+        environment.run(Environment.Action.STOP, ServerKind.APACHE, down);
+        environment.done.clear();
         assertFalse(takeover.startMissing());
-        assertEquals(List.of(), site.done, "nothing happens without an answer");
-        site.answering("zookit");
+        assertEquals(List.of(), environment.done, "nothing happens without an answer");
+        environment.answering("zookit");
         assertTrue(takeover.startMissing());
-        assertEquals(ServerKind.ZOOKIT, site.ask(down).orElseThrow().kind());
+        assertEquals(ServerKind.ZOOKIT, environment.status(down).orElseThrow().kind());
         assertTrue(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(takeover.run(ServerKind.ZOOKIT));
     }
@@ -115,106 +115,106 @@ class TakeoverTest {
     /** Reason: to start another server there, this one would be stopped. */
     @Test
     void aMemberThatMayNotAnswerIsNotTakenForOneThatIsDown() {
-        site.refusing.add(MemberAddress.parse("c"));
-        site.answering("zookit");
+        environment.refusing.add(MemberAddress.parse("c"));
+        environment.answering("zookit");
         assertFalse(takeover.startMissing());
-        assertEquals(List.of(), site.done);
+        assertEquals(List.of(), environment.done);
     }
 
     @Test
     void unlistedMemberIsReported() {
-        site.others.add(MemberAddress.parse("d"));
+        environment.others.add(MemberAddress.parse("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
-        assertTrue(said().contains("Add the client address of server.4=d:2888:3888:participant."), said());
-        assertFalse(new Takeover(site.places().subList(0, 2), site, PATIENCE_MILLIS).plan(ServerKind.ZOOKIT));
-        assertTrue(said().contains("server.3=c:2888:3888:participant and of server.4=d"), said());
+        assertTrue(printed().contains("Add the client address of server.4=d:2888:3888:participant."), printed());
+        assertFalse(new Takeover(environment.addresses().subList(0, 2), environment, TIMEOUT_MILLIS).plan(ServerKind.ZOOKIT));
+        assertTrue(printed().contains("server.3=c:2888:3888:participant and of server.4=d"), printed());
     }
 
     @Test
     void unidentifiedMemberMayBeTheMissingOne() {
-        site.silent.add(MemberAddress.parse("b"));
-        assertTrue(takeover.plan(ServerKind.ZOOKIT), this::said);
-        site.others.add(MemberAddress.parse("d"));
+        environment.silent.add(MemberAddress.parse("b"));
+        assertTrue(takeover.plan(ServerKind.ZOOKIT), this::printed);
+        environment.others.add(MemberAddress.parse("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
-        assertTrue(said().contains("server.2=b:2888:3888:participant and of server.4=d"), said());
+        assertTrue(printed().contains("server.2=b:2888:3888:participant and of server.4=d"), printed());
     }
 
     @Test
     void twoNamesOfOneMemberAreNotTwoMembers() {
         Membership one = Membership.of(1L << 56 | 5, "server.1=a:1:2\nserver.2=b:1:2\n");
-        Map<MemberAddress, Optional<Membership>> told = new LinkedHashMap<>();
-        told.put(MemberAddress.parse("a"), Optional.of(one));
-        told.put(MemberAddress.parse("a.example.org"), Optional.of(one));
+        Map<MemberAddress, Optional<Membership>> memberships = new LinkedHashMap<>();
+        memberships.put(MemberAddress.parse("a"), Optional.of(one));
+        memberships.put(MemberAddress.parse("a.example.org"), Optional.of(one));
         assertEquals(
                 Optional.of("a:2181 and a.example.org:2181 are the same member, server.1: list it only once"),
-                Membership.flaw(told));
+                Membership.flaw(memberships));
     }
 
     @Test
     void ofTwoVotersNoneIsStopped() {
-        PaperSite two = new PaperSite(ServerKind.APACHE, "a", "b");
-        assertFalse(new Takeover(two.places(), two, PATIENCE_MILLIS).run(ServerKind.ZOOKIT));
+        FakeEnvironment two = new FakeEnvironment(ServerKind.APACHE, "a", "b");
+        assertFalse(new Takeover(two.addresses(), two, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
         assertEquals(List.of(), two.done);
     }
 
     @Test
     void aMemberThatDoesNotStartGetsItsServerBack() {
-        site.broken.add(MemberAddress.parse("c"));
+        environment.broken.add(MemberAddress.parse("c"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals("START Apache ZooKeeper c", site.done.get(site.done.size() - 1));
+        assertEquals("START Apache ZooKeeper c", environment.done.get(environment.done.size() - 1));
         assertEquals(
                 ServerKind.ZOOKIT,
-                site.ask(MemberAddress.parse("b")).orElseThrow().kind());
+                environment.status(MemberAddress.parse("b")).orElseThrow().kind());
         assertEquals(
                 ServerKind.APACHE,
-                site.ask(MemberAddress.parse("c")).orElseThrow().kind());
+                environment.status(MemberAddress.parse("c")).orElseThrow().kind());
     }
 
     @Test
     void rollbackIncludesAllMembers() {
-        site.broken.add(MemberAddress.parse("c"));
-        site.answering("again", "back");
+        environment.broken.add(MemberAddress.parse("c"));
+        environment.answering("again", "back");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        site.places()
-                .forEach(place -> assertEquals(
-                        ServerKind.APACHE, site.ask(place).orElseThrow().kind(), place.toString()));
+        environment.addresses()
+                .forEach(address -> assertEquals(
+                        ServerKind.APACHE, environment.status(address).orElseThrow().kind(), address.toString()));
     }
 
     @Test
     void failedRollbackIsReportedAsAFailure() {
-        site.broken.add(MemberAddress.parse("c"));
-        site.stranded.add(MemberAddress.parse("b"));
-        site.answering("back", "end");
+        environment.broken.add(MemberAddress.parse("c"));
+        environment.stranded.add(MemberAddress.parse("b"));
+        environment.answering("back", "end");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals(
                 ServerKind.ZOOKIT,
-                site.ask(MemberAddress.parse("b")).orElseThrow().kind());
+                environment.status(MemberAddress.parse("b")).orElseThrow().kind());
         assertEquals(
                 ServerKind.APACHE,
-                site.ask(MemberAddress.parse("c")).orElseThrow().kind());
+                environment.status(MemberAddress.parse("c")).orElseThrow().kind());
     }
 
     @Test
     void noServerIsStartedBesideOneThatDoesNotStop() {
-        site.stubborn.add(MemberAddress.parse("b"));
+        environment.stubborn.add(MemberAddress.parse("b"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of("STOP Apache ZooKeeper b", "START Zookit b", "STOP Zookit b"), site.done);
-        assertTrue(said().contains("b:2181 needs manual recovery"), said());
+        assertEquals(List.of("STOP Apache ZooKeeper b", "START Zookit b", "STOP Zookit b"), environment.done);
+        assertTrue(printed().contains("b:2181 needs manual recovery"), printed());
     }
 
     @Test
     void takeoverStopsWhenClientsDoNotReconnect() {
-        site.leaving = 10;
+        environment.leaving = 10;
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(2, site.done.size());
-        assertTrue(said().contains("Check your clients"), said());
+        assertEquals(2, environment.done.size());
+        assertTrue(printed().contains("Check your clients"), printed());
     }
 
     @Test
     void completedStepsAreNotRepeated() {
         assertTrue(takeover.run(ServerKind.ZOOKIT));
-        site.done.clear();
+        environment.done.clear();
         assertTrue(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of(), site.done);
+        assertEquals(List.of(), environment.done);
     }
 }

@@ -29,11 +29,11 @@ public final class FourLetterWordMain {
         }
         int port = Integer.parseInt(args[1]);
         if (args.length == ARGUMENTS_MIN || !Boolean.parseBoolean(args[ARGUMENTS_MIN])) {
-            System.out.println(FourLetterClient.ask(args[0], port, args[2]));
+            System.out.println(FourLetterClient.send(args[0], port, args[2]));
             return;
         }
         try {
-            System.out.println(FourLetterClient.askByTls(args[0], port, args[2], properties()));
+            System.out.println(FourLetterClient.sendOverTls(args[0], port, args[2], properties()));
         } catch (IOException | IllegalArgumentException refused) {
             System.err.println("No response over TLS from " + args[0] + ":" + port + ": " + refused.getMessage());
             System.exit(1);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** An ensemble on paper: members stop and start at once, and the first voter that runs leads. Time passes by asking for a pause. */
-final class PaperSite implements Environment {
+final class FakeEnvironment implements Environment {
     private static final long PAUSE_MILLIS = 100;
 
     private final Map<MemberAddress, ServerKind> running = new LinkedHashMap<>();
@@ -18,7 +18,7 @@ final class PaperSite implements Environment {
     /** What was done, and what was said. */
     final List<String> done = new ArrayList<>();
 
-    final List<String> said = new ArrayList<>();
+    final List<String> printed = new ArrayList<>();
     /** Members where a server of ours does not start. */
     final Set<MemberAddress> broken = new HashSet<>();
     /** Members where a server of Apache's does not start again. */
@@ -40,24 +40,24 @@ final class PaperSite implements Environment {
     private MemberAddress leader = new MemberAddress("none", 1);
     private long now;
 
-    PaperSite(ServerKind kind, String... places) {
-        for (String place : places) {
-            running.put(MemberAddress.parse(place), kind);
+    FakeEnvironment(ServerKind kind, String... addresses) {
+        for (String address : addresses) {
+            running.put(MemberAddress.parse(address), kind);
         }
         elect();
     }
 
-    List<MemberAddress> places() {
+    List<MemberAddress> addresses() {
         return List.copyOf(running.keySet());
     }
 
-    PaperSite observer(String place) {
-        observers.add(MemberAddress.parse(place));
+    FakeEnvironment observer(String address) {
+        observers.add(MemberAddress.parse(address));
         elect();
         return this;
     }
 
-    PaperSite answering(String... words) {
+    FakeEnvironment answering(String... words) {
         answers.addAll(List.of(words));
         return this;
     }
@@ -66,69 +66,69 @@ final class PaperSite implements Environment {
         boolean led = running.containsKey(leader) && !observers.contains(leader);
         if (!led) {
             leader = running.keySet().stream()
-                    .filter(place -> !observers.contains(place))
+                    .filter(address -> !observers.contains(address))
                     .findFirst()
                     .orElseThrow();
         }
     }
 
     @Override
-    public Optional<MemberStatus> ask(MemberAddress place) {
-        return Optional.ofNullable(refusing.contains(place) ? null : running.get(place))
-                .map(kind -> new MemberStatus(kind, "3.9.5", mode(place), 0x100000007L, clients / running.size() + 1));
+    public Optional<MemberStatus> status(MemberAddress address) {
+        return Optional.ofNullable(refusing.contains(address) ? null : running.get(address))
+                .map(kind -> new MemberStatus(kind, "3.9.5", mode(address), 0x100000007L, clients / running.size() + 1));
     }
 
     @Override
-    public Optional<Membership> members(MemberAddress place) {
+    public Optional<Membership> members(MemberAddress address) {
         List<MemberAddress> all = new ArrayList<>(running.keySet());
         all.addAll(others);
         StringBuilder configuration = new StringBuilder();
         for (MemberAddress each : all) {
             configuration.append("server.%d=%s:2888:3888:participant%n".formatted(all.indexOf(each) + 1, each.host()));
         }
-        return silent.contains(place)
+        return silent.contains(address)
                 ? Optional.empty()
-                : Optional.of(Membership.of(all.indexOf(place) + 1L << 56 | 77, configuration + groups + "version=0"));
+                : Optional.of(Membership.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0"));
     }
 
     @Override
-    public boolean mayNotAnswer(MemberAddress place) {
-        return refusing.contains(place);
+    public boolean mayNotAnswer(MemberAddress address) {
+        return refusing.contains(address);
     }
 
-    private String mode(MemberAddress place) {
-        return observers.contains(place) ? "observer" : place.equals(leader) ? "leader" : "follower";
+    private String mode(MemberAddress address) {
+        return observers.contains(address) ? "observer" : address.equals(leader) ? "leader" : "follower";
     }
 
     @Override
-    public int run(Action action, ServerKind kind, MemberAddress place) {
-        done.add(action + " " + kind + " " + place.host());
+    public int run(Action action, ServerKind kind, MemberAddress address) {
+        done.add(action + " " + kind + " " + address.host());
         if (action == Action.DERIVED_CHECK) {
-            return broken.contains(place) ? 2 : NO_VERDICT;
+            return broken.contains(address) ? 2 : NO_VERDICT;
         }
         if (action == Action.CHECK) {
-            return broken.contains(place) ? 2 : 0;
+            return broken.contains(address) ? 2 : 0;
         }
-        if (kind == ServerKind.ZOOKIT && stubborn.contains(place)) {
-            running.put(place, kind);
+        if (kind == ServerKind.ZOOKIT && stubborn.contains(address)) {
+            running.put(address, kind);
             return 1;
         }
         if (action == Action.STOP) {
-            running.remove(place, kind);
+            running.remove(address, kind);
             clients -= leaving;
             elect();
             return 0;
         }
-        if ((kind == ServerKind.ZOOKIT ? broken : stranded).contains(place)) {
+        if ((kind == ServerKind.ZOOKIT ? broken : stranded).contains(address)) {
             return 1;
         }
-        running.put(place, kind);
+        running.put(address, kind);
         return 0;
     }
 
     @Override
-    public void say(String text) {
-        said.add(text);
+    public void print(String text) {
+        printed.add(text);
     }
 
     @Override
