@@ -47,10 +47,10 @@ public class LeaderElection {
             this.zk = new ZooKeeper(servers, 10_000, event -> {});
             String path = zk.create(ELECTION + "/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
             this.me = path.substring(ELECTION.length() + 1);
-            lookAtTheOneBefore();
+            watchPredecessor();
         }
 
-        private void lookAtTheOneBefore() throws KeeperException, InterruptedException {
+        private void watchPredecessor() throws KeeperException, InterruptedException {
             while (true) {
                 String before = new TreeSet<>(zk.getChildren(ELECTION, false)).lower(me);
                 if (before == null) {
@@ -67,7 +67,7 @@ public class LeaderElection {
         private void beforeIsGone(EventType type) {
             if (type == EventType.NodeDeleted) {
                 try {
-                    lookAtTheOneBefore();
+                    watchPredecessor();
                 } catch (KeeperException | InterruptedException e) {
                     throw new IllegalStateException(name + " does not know whether it leads", e);
                 }

@@ -31,17 +31,17 @@ public class Progress {
                 ZooKeeper worker = new ZooKeeper(arguments[0], 10_000, event -> {});
                 worker.create(TASKS + "/" + task, "0%".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 workers.put(task, worker);
-                hear(controller, events, reports);
+                handleEvent(controller, events, reports);
             }
             report(workers, "resize", "50%");
-            hear(controller, events, reports);
+            handleEvent(controller, events, reports);
             report(workers, "index", "done");
-            hear(controller, events, reports);
+            handleEvent(controller, events, reports);
             report(workers, "send", "done");
-            hear(controller, events, reports);
+            handleEvent(controller, events, reports);
             for (ZooKeeper worker : workers.values()) {
                 worker.close();
-                hear(controller, events, reports);
+                handleEvent(controller, events, reports);
             }
             controller.delete(TASKS, -1);
         }
@@ -52,7 +52,7 @@ public class Progress {
     }
 
     /** Handles one event by reading the znode that it names. */
-    private static void hear(ZooKeeper controller, BlockingQueue<WatchedEvent> events, Map<String, String> reports)
+    private static void handleEvent(ZooKeeper controller, BlockingQueue<WatchedEvent> events, Map<String, String> reports)
             throws Exception {
         WatchedEvent event = events.take();
         while (event.getType() == EventType.None || event.getPath().equals(TASKS)) {

@@ -74,10 +74,10 @@ class AdminIT {
             assertTrue(HttpPage.get(port, "/commands/wchp").body().contains("\"/own \\\"name\\\"\" : [ "));
             List<String> numbers =
                     all(FIELD, HttpPage.get(port, "/commands/monitor").body());
-            List<String> told = WordsIT.metrics(Server.word(server.port(), "mntr")).keySet().stream()
+            List<String> mntrNames = WordsIT.metrics(Server.word(server.port(), "mntr")).keySet().stream()
                     .map(name -> name.substring("zk_".length()))
                     .toList();
-            assertEquals(told, numbers.subList(0, numbers.size() - 2));
+            assertEquals(mntrNames, numbers.subList(0, numbers.size() - 2));
         }
     }
 
@@ -116,8 +116,8 @@ class AdminIT {
         try (Server server = Server.start(Distribution.built(), directory, "admin.serverPort=" + taken.getLocalPort());
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            String said = server.process().text();
-            assertTrue(said.contains("WARN  AdminServer - Cannot serve admin commands"), said);
+            String output = server.process().text();
+            assertTrue(output.contains("WARN  AdminServer - Cannot serve admin commands"), output);
             taken.close();
             server.process().awaitLine("AdminServer - Serving admin commands on");
             assertEquals(

@@ -32,7 +32,7 @@ class ApacheCommandLineIT {
     @Test
     void aSessionOfCommands() throws Exception {
         try (Running zkCli = zkCli()) {
-            zkCli.say(String.join(
+            zkCli.writeInput(String.join(
                     "\n",
                     "create /a hello",
                     "create -e /a/e",

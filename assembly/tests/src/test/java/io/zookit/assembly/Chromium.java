@@ -246,7 +246,7 @@ final class Chromium implements AutoCloseable {
     }
 
     /** How large the window is, and whether its reader likes it dark. */
-    void look(int width, int height, boolean dark) {
+    void setViewport(int width, int height, boolean dark) {
         call(
                 "Emulation.setDeviceMetricsOverride",
                 "\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false");

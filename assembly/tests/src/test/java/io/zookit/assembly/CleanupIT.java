@@ -35,8 +35,8 @@ class CleanupIT {
             while (snapshots(data) < SNAPSHOTS && written < WRITES_MAX) {
                 create(client, written++);
             }
-            String said = cleanUp(place);
-            assertTrue(said.contains("Removing file: ") && said.contains("snapshot."), said);
+            String output = cleanUp(place);
+            assertTrue(output.contains("Removing file: ") && output.contains("snapshot."), output);
             assertTrue(snapshots(data) >= 3, "three stay, and there may be a new one");
             for (int i = 0; i < 100; i++) {
                 create(client, written++);

@@ -71,7 +71,7 @@ class CommandLineIT {
      */
     private Output play(List<String> command) throws Exception {
         try (Running commandLine = Running.start(directory, Map.of(), command)) {
-            commandLine.say(session(command.get(command.size() - 1)));
+            commandLine.writeInput(session(command.get(command.size() - 1)));
             assertEquals(0, commandLine.exitCode(), commandLine.text());
             List<String> answers = new ArrayList<>();
             List<String> events = new ArrayList<>();
@@ -166,7 +166,7 @@ class CommandLineIT {
 
             try (Running piped =
                     Running.start(directory, Map.of(), with(zkCli, List.of("set", "/binary", "-i", "-")))) {
-                piped.say("from a pipe\n");
+                piped.writeInput("from a pipe\n");
                 assertEquals(0, piped.exitCode(), piped.text());
             }
             assertEquals(
@@ -184,7 +184,7 @@ class CommandLineIT {
                 ApacheServer other = ApacheServer.start(directory.resolve("other"))) {
             List<String> zkCli = ours(server.connectString());
             try (Running prepared = Running.start(directory, Map.of(), zkCli)) {
-                prepared.say(
+                prepared.writeInput(
                         "create /app\ncreate /app/db host=one\ncreate /app/db/pool size=5\ncreate /app/web port=80\n"
                                 + "create -e /app/gone\nquit\n");
                 assertEquals(0, prepared.exitCode(), prepared.text());

@@ -116,7 +116,7 @@ class ConsoleIT {
 
     @BeforeEach
     void size() {
-        browser.look(1100, 640, false);
+        browser.setViewport(1100, 640, false);
     }
 
     /** The browser says when the page breaks its own rules, and when a script has failed. */
@@ -221,7 +221,7 @@ class ConsoleIT {
     }
 
     @Test
-    void aSearchLooksThroughTheWholeTree() {
+    void searchCoversTheWholeTree() {
         value("/");
         search("*-09999?", false);
         browser.until("document.querySelector('#found [role=status]')?.textContent.startsWith('10 found, 100,0')");
@@ -499,16 +499,16 @@ class ConsoleIT {
     @Test
     void itFitsLargeAndSmallWindowsAndIsLightOrDark() throws IOException {
         value("/config/limits.json");
-        browser.look(1000, 560, false);
+        browser.setViewport(1000, 560, false);
         assertFits(false);
         browser.screenshot("large-light");
-        browser.look(1000, 560, true);
+        browser.setViewport(1000, 560, true);
         assertFits(true);
         browser.screenshot("large-dark");
-        browser.look(400, 640, true);
+        browser.setViewport(400, 640, true);
         assertFits(true);
         browser.screenshot("small-dark");
-        browser.look(400, 640, false);
+        browser.setViewport(400, 640, false);
         assertFits(false);
         browser.screenshot("small-light");
     }

@@ -27,7 +27,7 @@ class ConsoleOutageIT {
             ensemble.start(2);
             ensemble.start(3);
             ensemble.awaitAll();
-            browser.look(1280, 900, false);
+            browser.setViewport(1280, 900, false);
             browser.open("http://127.0.0.1:" + port + "/");
             awaitOverview(browser, "Serving,Serving,Serving", "Healthy", "1 failure");
             browser.awaitText("#elections", "leads");
@@ -39,9 +39,9 @@ class ConsoleOutageIT {
 
             ensemble.member(2).kill();
             awaitOverview(browser, "No leader,Down,Down", "Unavailable", "No quorum");
-            browser.look(400, 700, true);
+            browser.setViewport(400, 700, true);
             assertEquals(0, browser.value("document.documentElement.scrollWidth - innerWidth"));
-            browser.look(1280, 900, false);
+            browser.setViewport(1280, 900, false);
 
             ensemble.member(1).pause();
             browser.awaitText("#health", "Stale");

@@ -37,9 +37,9 @@ class EmbeddingIT {
         PAGE.write("pom.xml", project);
         PAGE.write("src/test/java/HelloTest.java", project);
 
-        String said = maven.run(0, project, "test");
+        String output = maven.run(0, project, "test");
 
-        assertTrue(said.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), said);
+        assertTrue(output.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), output);
     }
 
     @Test
@@ -47,10 +47,10 @@ class EmbeddingIT {
         Path project = directory.resolve("isolation");
         Distribution.copy(Path.of("src/test/isolation"), project);
 
-        String said = maven.run(0, project, "test");
+        String output = maven.run(0, project, "test");
 
-        assertTrue(said.contains("Tests run: 5, Failures: 0, Errors: 0, Skipped: 0"), said);
-        assertTrue(said.contains("INFO io.zookit."), "the server logs through the project's SLF4J 1.7:\n" + said);
+        assertTrue(output.contains("Tests run: 5, Failures: 0, Errors: 0, Skipped: 0"), output);
+        assertTrue(output.contains("INFO io.zookit."), "the server logs through the project's SLF4J 1.7:\n" + output);
     }
 
     @Test

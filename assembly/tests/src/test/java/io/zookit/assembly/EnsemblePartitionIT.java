@@ -64,9 +64,9 @@ class EnsemblePartitionIT {
     /** How a member is parted from all others. */
     private enum Parting {
         CUT,
-        IS_NOT_HEARD,
+        OUTBOUND_SILENT,
         BOTH_WAYS_SILENT,
-        HEARS_NOBODY,
+        INBOUND_SILENT,
         FROM_ONE_ONLY
     }
 
@@ -77,8 +77,8 @@ class EnsemblePartitionIT {
             if (other != victim) {
                 switch (how) {
                     case CUT -> ensemble.cut(victim, other);
-                    case IS_NOT_HEARD -> ensemble.silence(victim, other);
-                    case HEARS_NOBODY -> ensemble.silence(other, victim);
+                    case OUTBOUND_SILENT -> ensemble.silence(victim, other);
+                    case INBOUND_SILENT -> ensemble.silence(other, victim);
                     case BOTH_WAYS_SILENT -> {
                         ensemble.silence(victim, other);
                         ensemble.silence(other, victim);

@@ -72,19 +72,19 @@ class EnsembleRolesIT {
     void aReadIsTheWorkOfOneServerAndAWriteThatOfAll() throws Exception {
         int requests = 100;
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).startAll()) {
-            for (Member asked : ensemble.members()) {
-                try (Client client = Client.connect(asked.connectString())) {
+            for (Member target : ensemble.members()) {
+                try (Client client = Client.connect(target.connectString())) {
                     sync(client.zk());
                     Map<Integer, Integer> reads = ofEach(ensemble, "zk_cnt_readlatency");
                     for (int i = 0; i < requests; i++) {
                         client.zk().getData("/", false, null);
                     }
-                    reads.merge(asked.id(), requests, Integer::sum);
+                    reads.merge(target.id(), requests, Integer::sum);
                     assertEquals(reads, ofEach(ensemble, "zk_cnt_readlatency"));
 
                     Map<Integer, Integer> had = ofEach(ensemble, "zk_znode_count");
                     for (int i = 0; i < requests; i++) {
-                        create(client.zk(), "/by-" + asked.id() + "-" + i);
+                        create(client.zk(), "/by-" + target.id() + "-" + i);
                     }
                     had.replaceAll((id, count) -> count + requests);
                     Waiting.until(

@@ -50,7 +50,7 @@ final class Histories implements AutoCloseable {
 
     private final Ensemble ensemble;
     private final Map<String, List<Operation<Question, Answer>>> histories = new TreeMap<>();
-    private final List<Asking> clients = new ArrayList<>();
+    private final List<HistoryClient> clients = new ArrayList<>();
     /** Names the znodes that are written. */
     private final AtomicInteger generation = new AtomicInteger();
 
@@ -65,7 +65,7 @@ final class Histories implements AutoCloseable {
     static Histories start(Ensemble ensemble, int count, long seed) throws Exception {
         Histories histories = new Histories(ensemble);
         for (int i = 0; i < count; i++) {
-            histories.clients.add(histories.new Asking(ensemble.connectString(), i, seed));
+            histories.clients.add(histories.new HistoryClient(ensemble.connectString(), i, seed));
         }
         histories.clients.forEach(client -> client.thread.start());
         return histories;
@@ -80,7 +80,7 @@ final class Histories implements AutoCloseable {
     /** Lets the clients end, and asks whether what they saw was possible. */
     void stopAndCheck(String where) throws Exception {
         stopped = true;
-        for (Asking client : clients) {
+        for (HistoryClient client : clients) {
             client.thread.join(Running.PATIENCE.toMillis());
             assertTrue(!client.thread.isAlive(), "a client hangs");
             assertEquals("", client.problem, where);
@@ -123,11 +123,11 @@ final class Histories implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        clients.parallelStream().forEach(Asking::close);
+        clients.parallelStream().forEach(HistoryClient::close);
     }
 
     /** One client. */
-    private final class Asking {
+    private final class HistoryClient {
         private final int number;
         private final Random random;
         private final Connected zooKeeper;
@@ -137,11 +137,11 @@ final class Histories implements AutoCloseable {
         private int written;
         private int versionSeen;
 
-        Asking(String connectString, int number, long seed) throws IOException {
+        HistoryClient(String connectString, int number, long seed) throws IOException {
             this.number = number;
             this.random = new Random(seed + number);
             this.zooKeeper = new Connected(connectString, this::event);
-            this.thread = new Thread(this::ask, "client " + number);
+            this.thread = new Thread(this::sendRequests, "client " + number);
             thread.setDaemon(true);
         }
 
@@ -151,17 +151,17 @@ final class Histories implements AutoCloseable {
             }
         }
 
-        private void ask() {
+        private void sendRequests() {
             try {
                 while (!stopped) {
-                    askOnce("/history-" + generation.get() + "-" + random.nextInt(ZNODES));
+                    sendRequest("/history-" + generation.get() + "-" + random.nextInt(ZNODES));
                 }
             } catch (Exception e) {
                 problem = "client " + number + ": " + e;
             }
         }
 
-        private void askOnce(String path) throws Exception {
+        private void sendRequest(String path) throws Exception {
             Question question = question();
             int connection = connections.get();
             boolean ours = zooKeeper.isAtOneOfOurs(ensemble);

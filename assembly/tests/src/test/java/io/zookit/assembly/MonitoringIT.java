@@ -41,14 +41,14 @@ class MonitoringIT {
                 Client client = Client.connect(server)) {
             client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String scrape = HttpPage.get(port, "/metrics").body();
-            Set<String> told =
+            Set<String> mntrNames =
                     WordsIT.metrics(Server.word(server.port(), "mntr")).keySet();
             Set<String> missing = new TreeSet<>();
             int count = 0;
             for (Matcher type = TYPE.matcher(scrape); type.find(); count++) {
                 String name = type.group(1);
                 // Without a quota, the quota metrics have no series and thus no line in mntr.
-                if (!told.contains("zk_" + name) && !name.matches("jvm_.*|process_.*|quota_.*_per_namespace")) {
+                if (!mntrNames.contains("zk_" + name) && !name.matches("jvm_.*|process_.*|quota_.*_per_namespace")) {
                     missing.add(name);
                 }
             }
@@ -90,8 +90,8 @@ class MonitoringIT {
                 Server server = Server.start(Distribution.built(), directory, metricsOn(taken.getLocalPort()));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            String said = server.process().text();
-            assertTrue(said.contains("WARN  PrometheusExporter - Cannot serve metrics for Prometheus"), said);
+            String output = server.process().text();
+            assertTrue(output.contains("WARN  PrometheusExporter - Cannot serve metrics for Prometheus"), output);
         }
     }
 

@@ -117,8 +117,8 @@ class NewPluginsIT {
             try (Server server = Server.start(kit, directory.resolve("metrics"), lines.toArray(String[]::new));
                     Socket report = graphite.accept()) {
                 assertStartNames(server, "metrics graphite: com.example.zookit.graphite@1.0.0");
-                String told = Client.text(report.getInputStream().readAllBytes());
-                assertTrue(told.contains("zookeeper.znode_count "), told);
+                String reportText = Client.text(report.getInputStream().readAllBytes());
+                assertTrue(reportText.contains("zookeeper.znode_count "), reportText);
             }
         }
     }

@@ -220,14 +220,14 @@ class OwnClientIT {
             link.heal();
             await(states, SessionState.CONNECTED);
             assertEquals("bob's", text(zk.get("/own").bytes()));
-            Set<String> heard = new TreeSet<>();
-            while (heard.size() < changed.size()) {
+            Set<String> received = new TreeSet<>();
+            while (received.size() < changed.size()) {
                 WatchEvent event = events.poll(60, TimeUnit.SECONDS);
-                assertNotNull(event, () -> heard.size() + " of " + changed.size() + " changes were told");
+                assertNotNull(event, () -> received.size() + " of " + changed.size() + " changes were told");
                 assertEquals(Type.DATA_CHANGED, event.type());
-                heard.add("1" + event.path());
+                received.add("1" + event.path());
             }
-            assertEquals(changed, heard);
+            assertEquals(changed, received);
             other.blocking().set(prefix + 1, bytes("new"), 0);
             assertEquals(prefix + 1, events.take().path(), "the others still stand");
             other.blocking().create("/stays", null, CreateMode.PERSISTENT);

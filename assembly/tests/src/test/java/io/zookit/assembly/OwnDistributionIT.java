@@ -124,9 +124,9 @@ class OwnDistributionIT {
         List<String> wrong =
                 list.stream().map(line -> line.replace(word, other)).toList();
         Path project = project(name, wrong);
-        String said = maven.run(1, project, "package", "-Dzookit.name=made");
-        assertTrue(said.contains(reason), () -> reason + " is not in:\n" + said);
-        assertTrue(said.contains("plugins.list"), said);
+        String output = maven.run(1, project, "package", "-Dzookit.name=made");
+        assertTrue(output.contains(reason), () -> reason + " is not in:\n" + output);
+        assertTrue(output.contains("plugins.list"), output);
         assertFalse(Files.exists(project.resolve("target/made")), "a refused distribution was left");
         assertFalse(Files.exists(project.resolve("target/made.tar.gz")), "an archive of it was left");
     }

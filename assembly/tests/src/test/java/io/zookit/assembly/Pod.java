@@ -112,8 +112,8 @@ final class Pod implements AutoCloseable {
     /** An answer on the pod's own loopback. */
     String word(String word) throws Exception {
         String script = "exec 3<> /dev/tcp/127.0.0.1/2181 && printf %s \"$0\" >&3 && cat <&3";
-        try (Running ask = Running.start(directory, Map.of(), hosts.on(place, List.of("bash", "-c", script, word)))) {
-            return ask.exitCode() == 0 ? ask.text() : "";
+        try (Running query = Running.start(directory, Map.of(), hosts.on(place, List.of("bash", "-c", script, word)))) {
+            return query.exitCode() == 0 ? query.text() : "";
         }
     }
 

@@ -88,9 +88,9 @@ class PublicDeploymentsIT {
 
     private String word(Hosts hosts, String word) throws Exception {
         String script = "exec 3<> /dev/tcp/127.0.0.1/2181 && printf %s \"$0\" >&3 && cat <&3";
-        try (Running ask = on(hosts, 0, "bash", "-c", script, word)) {
-            assertEquals(0, ask.exitCode(), ask.text());
-            return ask.text();
+        try (Running query = on(hosts, 0, "bash", "-c", script, word)) {
+            assertEquals(0, query.exitCode(), query.text());
+            return query.text();
         }
     }
 

@@ -150,8 +150,8 @@ class ReconfigurationIT {
         try (Ensemble ensemble = fourOfWhichThreeAreMembers().startAll()) {
             Member moving = ensemble.member(1);
             reconfigure(ensemble, moving.line("participant", ensemble.member(2).clientPort()), null);
-            String said = moving.process().awaitLine("Cannot move the client port to");
-            assertTrue(said.contains("in use"), said);
+            String output = moving.process().awaitLine("Cannot move the client port to");
+            assertTrue(output.contains("in use"), output);
             try (Client client = Client.connect(moving.connectString())) {
                 create(client.zk(), "/still");
             }

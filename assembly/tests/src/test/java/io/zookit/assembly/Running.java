@@ -60,7 +60,7 @@ final class Running implements AutoCloseable {
     }
 
     /** Writes to the standard input of the process and closes it. */
-    void say(String text) {
+    void writeInput(String text) {
         try (var input = process.outputWriter(StandardCharsets.UTF_8)) {
             input.write(text);
         } catch (IOException e) {

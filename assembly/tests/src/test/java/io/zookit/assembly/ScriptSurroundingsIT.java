@@ -67,8 +67,8 @@ class ScriptSurroundingsIT {
     void everyScriptWorksByALink() throws Exception {
         Path link = Files.createSymbolicLink(
                 directory.resolve("zkAssemble.sh"), distribution.directory().resolve("bin/zkAssemble.sh"));
-        String said = run(2, directory, Map.of(), List.of(link.toString()));
-        assertTrue(said.startsWith("Usage: "), said);
+        String output = run(2, directory, Map.of(), List.of(link.toString()));
+        assertTrue(output.startsWith("Usage: "), output);
     }
 
     /** Without this a directory for the log would end with a CR, and the number of the server would be none. */
@@ -86,9 +86,9 @@ class ScriptSurroundingsIT {
         List<String> script = List.of(distribution.script().toString(), "--config", directory.toString());
         List<String> status = new ArrayList<>(script);
         status.add("status");
-        String said = run(1, directory, Map.of(), status);
-        assertTrue(said.contains("Using config: " + configuration), said);
-        assertTrue(said.contains("Client port found: 9. Client address: 127.0.0.1."), said);
+        String output = run(1, directory, Map.of(), status);
+        assertTrue(output.contains("Using config: " + configuration), output);
+        assertTrue(output.contains("Client port found: 9. Client address: 127.0.0.1."), output);
         List<String> printed = new ArrayList<>(script);
         printed.add("print-cmd");
         String command = run(0, directory, Map.of(), printed);
@@ -102,7 +102,7 @@ class ScriptSurroundingsIT {
         Path data = Files.createDirectories(directory.resolve("private/data"));
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(data.getParent(), PosixFilePermissions.fromString("rwx------"));
-        String said = run(
+        String output = run(
                 1,
                 directory,
                 Map.of(),
@@ -114,13 +114,13 @@ class ScriptSurroundingsIT {
                         distribution.script().toString(),
                         "stop",
                         configure("dataDir=" + data)));
-        assertTrue(said.contains("this user has no permission to search " + data.getParent()), said);
+        assertTrue(output.contains("this user has no permission to search " + data.getParent()), output);
     }
 
     /** The server reads the file as properties, and so would have its pid file elsewhere. */
     @Test
     void scriptParsesEscapesLikeTheServer() throws Exception {
-        String said = run(
+        String output = run(
                 0,
                 directory,
                 Map.of(),
@@ -128,7 +128,7 @@ class ScriptSurroundingsIT {
                         distribution.script().toString(),
                         "stop",
                         configure("dataDir=" + directory + "/my\\ d\\u0061ta")));
-        assertTrue(said.contains("could not find file " + directory + "/my data/zookeeper_server.pid"), said);
+        assertTrue(output.contains("could not find file " + directory + "/my data/zookeeper_server.pid"), output);
     }
 
     /** The one that fails must not take the pid file of the other one along: stop would find no server. */

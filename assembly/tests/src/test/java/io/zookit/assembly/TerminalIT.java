@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TerminalIT {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
     private static final int MANY = 25;
-    private static final int LOOKS_BETWEEN = 100;
+    private static final int POLLS_BETWEEN = 100;
     /** What a terminal is told beside the text. */
     private static final Pattern CONTROL = Pattern.compile("\u001b(\\[[?0-9;>=]*[a-zA-Z]|[=>])");
 
@@ -73,10 +73,10 @@ class TerminalIT {
 
     /** A prompt is no line, so nothing says when the terminal listens: what has no answer for two seconds is typed again. */
     private static void typeUntil(Running terminal, String line, String answer) throws Exception {
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger polls = new AtomicInteger();
         Waiting.until(
                 () -> {
-                    if (looks.getAndIncrement() % LOOKS_BETWEEN == 0) {
+                    if (polls.getAndIncrement() % POLLS_BETWEEN == 0) {
                         terminal.type(line);
                     }
                     return terminal.text()

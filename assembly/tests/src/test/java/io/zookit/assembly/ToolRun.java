@@ -25,7 +25,7 @@ record ToolRun(int exitCode, String text) {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("CLIENT_JVMFLAGS", SMALL_JVM + environment.getOrDefault("CLIENT_JVMFLAGS", ""));
         try (Running running = Running.start(directory, variables, command)) {
-            running.say("");
+            running.writeInput("");
             return new ToolRun(running.exitCode(), running.text());
         }
     }

@@ -64,7 +64,7 @@ final class TreeReading {
 
     private Map<String, String> read() throws InterruptedException {
         Map<String, String> all = new TreeMap<>();
-        ask("/");
+        sendReads("/");
         for (int open = 1; open > 0; open--) {
             Znode znode = answers.poll(Running.PATIENCE.toSeconds(), TimeUnit.SECONDS);
             assertTrue(znode != null && znode != END, "a read was not answered, or with an error");
@@ -72,7 +72,7 @@ final class TreeReading {
             for (String child : znode.children()) {
                 String path = (znode.path().equals("/") ? "" : znode.path()) + "/" + child;
                 if (!path.equals("/zookeeper/config") && !path.endsWith("/" + Quotas.statNode)) {
-                    ask(path);
+                    sendReads(path);
                     open++;
                 }
             }
@@ -81,7 +81,7 @@ final class TreeReading {
     }
 
     /** The replies of a session come in order, so the last one knows all three. */
-    private void ask(String path) throws InterruptedException {
+    private void sendReads(String path) throws InterruptedException {
         room.acquire();
         StringBuilder line = new StringBuilder();
         client.getData(path, false, (code, of, context, data, stat) -> line.append(text(code, data, stat)), null);

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /** Waits for what other processes do, within a bound that is only there to end a test that hangs. */
 final class Waiting {
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(3);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private Waiting() {}
 
@@ -22,7 +22,7 @@ final class Waiting {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("in vain waited until " + what.get());
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 }

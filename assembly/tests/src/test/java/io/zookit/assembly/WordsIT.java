@@ -69,12 +69,12 @@ class WordsIT {
     @ParameterizedTest
     @ValueSource(strings = {"isro", "ruok", "wchs", "crst", "srst"})
     void responsesMatchApacheByteForByte(String word) throws IOException {
-        assertEquals(askThem(word), askUs(word));
+        assertEquals(queryApache(word), queryZookit(word));
     }
 
     @Test
     void watchesByPathAreTheSameToTheByteButForTheOrderOfPaths() throws IOException {
-        assertEquals(paths(askThem("wchp")), paths(askUs("wchp")));
+        assertEquals(paths(queryApache("wchp")), paths(queryZookit("wchp")));
     }
 
     /** Each path with its sessions, and the empty line at the end. */
@@ -85,14 +85,14 @@ class WordsIT {
     @ParameterizedTest
     @ValueSource(strings = {"srvr", "conf", "dirs", "envi", "hash"})
     void responsesHaveApachesLinesInTheSameOrder(String word) throws IOException {
-        assertEquals(form(askThem(word)), form(askUs(word)));
+        assertEquals(form(queryApache(word)), form(queryZookit(word)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"stat", "cons", "wchc", "dump"})
     void responsesHaveTheSameKindsOfLinesAsApache(String word) throws IOException {
-        assertEquals(new TreeSet<>(form(askThem(word)).lines().toList()), kinds(askUs(word)));
-        assertEquals(heads(askThem(word)), heads(askUs(word)));
+        assertEquals(new TreeSet<>(form(queryApache(word)).lines().toList()), kinds(queryZookit(word)));
+        assertEquals(heads(queryApache(word)), heads(queryZookit(word)));
     }
 
     private static TreeSet<String> kinds(String answer) {
@@ -110,8 +110,8 @@ class WordsIT {
 
     @Test
     void theNumbersOfMonitoringHaveTheNamesTheFormsAndTheOrderThatToolsKnow() throws IOException {
-        Map<String, String> apache = metrics(askThem("mntr"));
-        Map<String, String> zookit = metrics(askUs("mntr"));
+        Map<String, String> apache = metrics(queryApache("mntr"));
+        Map<String, String> zookit = metrics(queryZookit("mntr"));
         List<String> common = new ArrayList<>(apache.keySet());
         common.retainAll(zookit.keySet());
         List<String> names = List.copyOf(zookit.keySet());
@@ -145,7 +145,7 @@ class WordsIT {
                 "zk_approximate_data_size",
                 "zk_outstanding_requests",
                 "zk_num_alive_connections");
-        assertEquals(values(askThem("mntr"), names), values(askUs("mntr"), names));
+        assertEquals(values(queryApache("mntr"), names), values(queryZookit("mntr"), names));
     }
 
     private static List<String> values(String answer, List<String> names) {
@@ -156,13 +156,13 @@ class WordsIT {
 
     @Test
     void aResetSetsTheCountersToZero() throws IOException {
-        askUs("srst");
+        queryZookit("srst");
         Matcher srvr = Pattern.compile("Latency min/avg/max: 0/0.0/0\nReceived: ([0-9]+)\nSent: ([0-9]+)\n")
-                .matcher(askUs("srvr"));
+                .matcher(queryZookit("srvr"));
         assertTrue(srvr.find());
         assertTrue(Integer.parseInt(srvr.group(1)) <= 2, srvr.group());
-        askUs("crst");
-        assertTrue(askUs("cons").contains(",lop=NA,"), askUs("cons"));
+        queryZookit("crst");
+        assertTrue(queryZookit("cons").contains(",lop=NA,"), queryZookit("cons"));
     }
 
     @Test
@@ -220,11 +220,11 @@ class WordsIT {
         return line.group(1);
     }
 
-    private static String askUs(String word) throws IOException {
+    private static String queryZookit(String word) throws IOException {
         return Server.word(ours.port(), word);
     }
 
-    private static String askThem(String word) throws IOException {
+    private static String queryApache(String word) throws IOException {
         return Server.word(theirs.port(), word);
     }
 

@@ -21,7 +21,7 @@ class ZkclientIT {
     @TempDir
     Path directory = Path.of("");
 
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     @Test
     void listenersFollowDataAndChildren() throws Exception {
@@ -29,26 +29,26 @@ class ZkclientIT {
             ZkClient client = new ZkClient(server.connectString(), Client.SESSION_TIMEOUT_MILLIS, 60_000);
             try {
                 client.createPersistent("/app/part", true);
-                client.subscribeChildChanges("/app/part", (path, children) -> heard.add(path + " " + children));
+                client.subscribeChildChanges("/app/part", (path, children) -> received.add(path + " " + children));
                 client.subscribeDataChanges("/app", new IZkDataListener() {
                     @Override
                     public void handleDataChange(String path, Object data) {
-                        heard.add(path + " = " + data);
+                        received.add(path + " = " + data);
                     }
 
                     @Override
                     public void handleDataDeleted(String path) {
-                        heard.add(path + " is gone");
+                        received.add(path + " is gone");
                     }
                 });
                 for (String value : List.of("one", "two")) {
                     client.writeData("/app", value);
-                    assertEquals("/app = " + value, hear());
+                    assertEquals("/app = " + value, nextEvent());
                 }
                 assertEquals("two", client.readData("/app"));
                 String member = client.createEphemeralSequential("/app/part/n-", "me");
                 assertEquals("/app/part/n-0000000000", member);
-                assertEquals("/app/part [n-0000000000]", hear());
+                assertEquals("/app/part [n-0000000000]", nextEvent());
                 assertThrows(ZkNodeExistsException.class, () -> client.createPersistent("/app"));
                 assertTrue(client.deleteRecursive("/app"));
                 assertFalse(client.exists("/app"));
@@ -58,8 +58,8 @@ class ZkclientIT {
         }
     }
 
-    private String hear() throws InterruptedException {
-        String event = heard.poll(Running.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    private String nextEvent() throws InterruptedException {
+        String event = received.poll(Running.PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertTrue(event != null, "an event should have come");
         return event;
     }

@@ -188,9 +188,9 @@ final class ContractText {
 
     private static String words(Member member) {
         int modifiers = member.getModifiers();
-        int said = Modifier.PROTECTED | Modifier.ABSTRACT | Modifier.STATIC | Modifier.FINAL;
+        int relevant = Modifier.PROTECTED | Modifier.ABSTRACT | Modifier.STATIC | Modifier.FINAL;
         boolean finalAnyway = Modifier.isFinal(member.getDeclaringClass().getModifiers()) && member instanceof Method;
-        String words = Modifier.toString(modifiers & (finalAnyway ? said & ~Modifier.FINAL : said));
+        String words = Modifier.toString(modifiers & (finalAnyway ? relevant & ~Modifier.FINAL : relevant));
         return words.isEmpty() ? "" : words + " ";
     }
 

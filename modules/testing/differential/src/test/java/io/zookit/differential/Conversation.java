@@ -16,12 +16,12 @@ final class Conversation implements AutoCloseable {
 
     private final RawConnection connection;
     private final ReplyMask mask;
-    private final ArrayDeque<Asked> unanswered = new ArrayDeque<>();
+    private final ArrayDeque<PendingRequest> unanswered = new ArrayDeque<>();
     private int lastXid;
     private boolean open = true;
 
     /** A request on its way. */
-    private record Asked(int xid, int operation) {}
+    private record PendingRequest(int xid, int operation) {}
 
     /**
      * The answer to a connect request.
@@ -68,7 +68,7 @@ final class Conversation implements AutoCloseable {
     /** Sends a request. */
     void send(Step.Request request, long newestZxid) {
         int xid = request.xid() == Step.Request.NEXT_XID ? ++lastXid : request.xid();
-        unanswered.add(new Asked(xid, request.operation()));
+        unanswered.add(new PendingRequest(xid, request.operation()));
         JuteWriter payload = new JuteWriter(request.body().length + 8);
         payload.writeInt(xid);
         payload.writeInt(request.operation());
@@ -123,12 +123,12 @@ final class Conversation implements AutoCloseable {
         int error = reader.readInt();
         byte[] body = new byte[reader.remaining()];
         System.arraycopy(frame, HEADER_BYTES, body, 0, body.length);
-        Asked asked = unanswered.element();
-        if (xid == Xid.NOTIFICATION && asked.xid() != Xid.NOTIFICATION) {
+        PendingRequest pending = unanswered.element();
+        if (xid == Xid.NOTIFICATION && pending.xid() != Xid.NOTIFICATION) {
             return new Seen(Seen.Kind.EVENT, xid, zxid, error, body);
         }
         unanswered.remove();
-        return new Seen(Seen.Kind.REPLY, xid, zxid, error, error == 0 ? mask.masked(asked.operation(), body) : body);
+        return new Seen(Seen.Kind.REPLY, xid, zxid, error, error == 0 ? mask.masked(pending.operation(), body) : body);
     }
 
     @Override

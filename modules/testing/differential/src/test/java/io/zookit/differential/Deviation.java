@@ -16,7 +16,7 @@ enum Deviation {
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
             // Events may come before the refusal.
             int refusal = ours.size() - 2;
-            return (asks(step, OpCode.DELETE_CONTAINER) || asks(step, OpCode.CREATE_SESSION))
+            return (isRequest(step, OpCode.DELETE_CONTAINER) || isRequest(step, OpCode.CREATE_SESSION))
                     && refusal >= 0
                     && ours.get(refusal).isReply()
                     && ours.get(refusal).zxid() == -1
@@ -37,7 +37,7 @@ enum Deviation {
     NULL_IN_ACL_IS_INVALID {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
-            if (asks(step, OpCode.MULTI)) {
+            if (isRequest(step, OpCode.MULTI)) {
                 return mayHaveNull(step)
                         && (differ(ours, theirs, 0, MARSHALLING_ERROR, 0)
                                 || differ(ours, theirs, 0, MARSHALLING_ERROR, 1));
@@ -52,7 +52,7 @@ enum Deviation {
     ERROR_REPLY_HAS_NO_BODY {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
-            return asks(step, OpCode.MULTI_READ) && differ(ours, theirs, MARSHALLING_ERROR, MARSHALLING_ERROR, 0);
+            return isRequest(step, OpCode.MULTI_READ) && differ(ours, theirs, MARSHALLING_ERROR, MARSHALLING_ERROR, 0);
         }
     },
 
@@ -61,7 +61,7 @@ enum Deviation {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
             Seen our = last(ours);
-            return (asks(step, OpCode.SET_WATCHES) || asks(step, OpCode.SET_WATCHES2) || asks(step, OpCode.ADD_WATCH))
+            return (isRequest(step, OpCode.SET_WATCHES) || isRequest(step, OpCode.SET_WATCHES2) || isRequest(step, OpCode.ADD_WATCH))
                     && our.error() == MARSHALLING_ERROR
                     && (last(theirs).error() == MARSHALLING_ERROR || mayHaveNull(step))
                     && last(theirs).isReply()
@@ -84,7 +84,7 @@ enum Deviation {
     SASL_WITHOUT_TOKEN_IS_ANSWERED {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
-            return asks(step, OpCode.SASL)
+            return isRequest(step, OpCode.SASL)
                     && last(ours).isReply()
                     && last(theirs).equals(Seen.closed());
         }
@@ -119,7 +119,7 @@ enum Deviation {
             OpCode.MULTI.code());
     private static final int MARSHALLING_ERROR = ErrorCode.MARSHALLING_ERROR.code();
 
-    private static boolean asks(Step step, OpCode operation) {
+    private static boolean isRequest(Step step, OpCode operation) {
         return step instanceof Step.Request request && request.operation() == operation.code();
     }
 
@@ -158,7 +158,7 @@ enum Deviation {
      * its end (see {@link #NULL_PATH_IS_NOT_WATCHED}) one side may have set some without sending an event.
      */
     static boolean mayHide(Step step, List<Seen> seen) {
-        return (asks(step, OpCode.SET_WATCHES) || asks(step, OpCode.SET_WATCHES2))
+        return (isRequest(step, OpCode.SET_WATCHES) || isRequest(step, OpCode.SET_WATCHES2))
                 && last(seen).error() == MARSHALLING_ERROR;
     }
 

@@ -26,10 +26,10 @@ enum SettingDeviation {
     AUTHENTICATION_IN_ANY_WORD {
         @Override
         boolean allows(Key key, String word, String ours, String theirs) {
-            boolean asked = ValueText.flag(word).orElse(false);
+            boolean enabled = ValueText.flag(word).orElse(false);
             return key.form().words() == SwitchWords.TRUE_OR_FALSE
                     && theirs.equals("false")
-                    && ours.equals(asked ? "true" : ApacheSettings.REFUSED);
+                    && ours.equals(enabled ? "true" : ApacheSettings.REFUSED);
         }
     },
 

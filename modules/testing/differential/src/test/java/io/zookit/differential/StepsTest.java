@@ -20,13 +20,13 @@ class StepsTest {
 
     @Test
     void everyProtocolOperationIsCovered() {
-        Set<Integer> asked = new StepGenerator(1, false)
+        Set<Integer> generated = new StepGenerator(1, false)
                 .steps(20_000).stream()
                         .filter(Step.Request.class::isInstance)
                         .map(step -> ((Step.Request) step).operation())
                         .collect(Collectors.toSet());
         EnumSet<OpCode> missing = EnumSet.allOf(OpCode.class);
-        missing.removeIf(code -> asked.contains(code.code()));
+        missing.removeIf(code -> generated.contains(code.code()));
         assertTrue(missing.isEmpty(), () -> "never asked: " + missing);
     }
 

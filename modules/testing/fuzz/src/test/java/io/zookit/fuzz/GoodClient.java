@@ -105,9 +105,9 @@ final class GoodClient implements AutoCloseable {
 
     /** The answer to a four-letter word, over a connection of its own. */
     String word(String word) {
-        try (Socket asking = open(server)) {
-            asking.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try (Socket commandSocket = open(server)) {
+            commandSocket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            return new String(commandSocket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EarlyExpiry implements SessionExpiry {
     /** The interval at which an idle server polls for expiry requests, because nothing else would wake it. */
-    private static final int LOOK_MILLIS = 10;
+    private static final int POLL_MILLIS = 10;
 
     private final SessionExpiry expiry;
     private final ServerClock clock;
@@ -30,7 +30,7 @@ final class EarlyExpiry implements SessionExpiry {
     /** Completes in the server's first cycle, in which it starts tracking the sessions from before a restart. */
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
 
-    private final Queue<Long> asked = new ConcurrentLinkedQueue<>();
+    private final Queue<Long> expiryRequests = new ConcurrentLinkedQueue<>();
 
     EarlyExpiry(SessionExpiry expiry, ServerClock clock) {
         this.expiry = expiry;
@@ -54,7 +54,7 @@ final class EarlyExpiry implements SessionExpiry {
      */
     Optional<CompletableFuture<Void>> expire(long sessionId) {
         Optional<CompletableFuture<Void>> end = Optional.ofNullable(ends.get(sessionId));
-        end.ifPresent(known -> asked.add(sessionId));
+        end.ifPresent(known -> expiryRequests.add(sessionId));
         return end;
     }
 
@@ -96,7 +96,7 @@ final class EarlyExpiry implements SessionExpiry {
 
     @Override
     public void expired(long nowMillis, LongConsumer sessionId) {
-        for (Long early = asked.poll(); early != null; early = asked.poll()) {
+        for (Long early = expiryRequests.poll(); early != null; early = expiryRequests.poll()) {
             // The session may have been closed since the request.
             if (ends.containsKey(early)) {
                 expiry.remove(early);
@@ -110,10 +110,10 @@ final class EarlyExpiry implements SessionExpiry {
     public long nextDeadlineMillis() {
         begun.complete(null);
         long next = expiry.nextDeadlineMillis();
-        if (!asked.isEmpty()) {
+        if (!expiryRequests.isEmpty()) {
             return Math.min(next, clock.monotonicMillis());
         }
-        return ends.isEmpty() ? next : Math.min(next, clock.monotonicMillis() + LOOK_MILLIS);
+        return ends.isEmpty() ? next : Math.min(next, clock.monotonicMillis() + POLL_MILLIS);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** Polls for a condition with a timeout. */
 final class Polling {
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private Polling() {}
 
@@ -41,7 +41,7 @@ final class Polling {
             if (System.nanoTime() - begin > nanos) {
                 return false;
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
         return true;
     }

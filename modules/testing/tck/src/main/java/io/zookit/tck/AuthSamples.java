@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 final class AuthSamples {
     private static final int CHANGES_OF_EACH = 200;
     private static final int LONG_CHARACTERS = 64 * 1024;
-    private static final String TELLING = "/:.=,%-+0919afAF \t\n\0\u00e4\u0661\ud800*";
+    private static final String SPECIAL_CHARACTERS = "/:.=,%-+0919afAF \t\n\0\u00e4\u0661\ud800*";
 
     private final SplittableRandom random;
 
@@ -25,8 +25,8 @@ final class AuthSamples {
     List<String> ids(List<String> good) {
         List<String> ids =
                 new ArrayList<>(List.of("", " ", "/", "//", ":", "::", ":::", ".", "...", "=", "%", "\0", "-1"));
-        for (int i = 0; i < TELLING.length(); i++) {
-            ids.add(TELLING.substring(i, i + 1).repeat(LONG_CHARACTERS));
+        for (int i = 0; i < SPECIAL_CHARACTERS.length(); i++) {
+            ids.add(SPECIAL_CHARACTERS.substring(i, i + 1).repeat(LONG_CHARACTERS));
         }
         for (String id : good) {
             for (int i = 0; i < CHANGES_OF_EACH; i++) {
@@ -58,7 +58,7 @@ final class AuthSamples {
         for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
             int at = random.nextInt(changed.length() + 1);
             int removed = Math.min(changed.length() - at, random.nextInt(2));
-            String inserted = random.nextBoolean() ? "" : "" + TELLING.charAt(random.nextInt(TELLING.length()));
+            String inserted = random.nextBoolean() ? "" : "" + SPECIAL_CHARACTERS.charAt(random.nextInt(SPECIAL_CHARACTERS.length()));
             changed.replace(at, at + removed, inserted);
         }
         return changed.toString();

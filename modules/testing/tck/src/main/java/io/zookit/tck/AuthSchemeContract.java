@@ -48,7 +48,7 @@ public abstract class AuthSchemeContract {
     private static final int ROUNDS = 50;
     private static final int WAIT_SECONDS = 60;
     /** The minimum length of credentials that messages are searched for. Shorter ones could appear by chance. */
-    private static final int TELLING_BYTES = 4;
+    private static final int SEARCHED_BYTES_MIN = 4;
 
     private final StartedPlugins living = new StartedPlugins();
     private @Nullable AuthSchemeFixture current;
@@ -370,7 +370,7 @@ public abstract class AuthSchemeContract {
     }
 
     private static void assertHidden(byte[] credentials, String text) {
-        if (credentials.length >= TELLING_BYTES) {
+        if (credentials.length >= SEARCHED_BYTES_MIN) {
             assertFalse(text.contains(new String(credentials, StandardCharsets.UTF_8)), "credentials are shown");
         }
     }

@@ -142,10 +142,10 @@ public abstract class LogStoreContract extends StorageContract {
      * than it really has.
      */
     private void assertUnbrokenFrom(long oldest) {
-        long told = log().unbrokenFrom();
+        long reported = log().unbrokenFrom();
         assertTrue(
-                oldest <= told && told <= log().lastZxid(),
-                () -> "unbrokenFrom() is " + told + ", but the log is contiguous only from " + oldest + "");
+                oldest <= reported && reported <= log().lastZxid(),
+                () -> "unbrokenFrom() is " + reported + ", but the log is contiguous only from " + oldest + "");
     }
 
     @Test

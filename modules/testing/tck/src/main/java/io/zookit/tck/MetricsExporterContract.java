@@ -85,25 +85,25 @@ public abstract class MetricsExporterContract {
     protected abstract String exported(MetricsExporter exporter) throws Exception;
 
     /** Waits until the exporter has output all the given strings, together or separately. */
-    private void assertTold(MetricsExporter exporter, List<String> words) throws Exception {
-        StringBuilder told = new StringBuilder();
+    private void assertExported(MetricsExporter exporter, List<String> words) throws Exception {
+        StringBuilder output = new StringBuilder();
         for (int i = 0; i < EXPORTS_MAX; i++) {
-            told.append(Objects.requireNonNull(exported(exporter), "exported")).append('\n');
-            if (words.stream().allMatch(word -> told.indexOf(word) >= 0)) {
+            output.append(Objects.requireNonNull(exported(exporter), "exported")).append('\n');
+            if (words.stream().allMatch(word -> output.indexOf(word) >= 0)) {
                 return;
             }
         }
         for (String word : words) {
             assertTrue(
-                    told.indexOf(word) >= 0,
-                    () -> word + " is not in what was exported " + EXPORTS_MAX + " times:\n" + told);
+                    output.indexOf(word) >= 0,
+                    () -> word + " is not in what was exported " + EXPORTS_MAX + " times:\n" + output);
         }
     }
 
     /** Returns a metrics source that has metrics only after the first few queries. */
     private static Supplier<List<Metric>> later(Supplier<List<Metric>> first) {
-        AtomicInteger asked = new AtomicInteger();
-        return () -> asked.incrementAndGet() <= UNANSWERED ? first.get() : METRICS;
+        AtomicInteger calls = new AtomicInteger();
+        return () -> calls.incrementAndGet() <= UNANSWERED ? first.get() : METRICS;
     }
 
     private MetricsExporter start(Supplier<List<Metric>> metrics) {
@@ -163,12 +163,12 @@ public abstract class MetricsExporterContract {
         for (int i = 0; i <= 3; i++) {
             words.add(Long.toString((long) VALUE + i));
         }
-        assertTold(start(() -> METRICS), words);
+        assertExported(start(() -> METRICS), words);
     }
 
     @Test
     void aServerThatHasNoNumbersYetIsAskedAgain() throws Exception {
-        assertTold(start(later(List::of)), List.of("first_gauge"));
+        assertExported(start(later(List::of)), List.of("first_gauge"));
     }
 
     @Test
@@ -176,7 +176,7 @@ public abstract class MetricsExporterContract {
         Supplier<List<Metric>> busy = later(() -> {
             throw new ServerBusyException("busy");
         });
-        assertTold(start(busy), List.of("first_gauge"));
+        assertExported(start(busy), List.of("first_gauge"));
     }
 
     /**
@@ -215,6 +215,6 @@ public abstract class MetricsExporterContract {
         MetricsExporter other = start(() -> METRICS);
         one.close();
         one.close();
-        assertTold(other, List.of("first_gauge"));
+        assertExported(other, List.of("first_gauge"));
     }
 }

@@ -173,10 +173,10 @@ final class ServerProcess implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    private static void copy(List<Path> places, Path target) throws IOException {
+    private static void copy(List<Path> locations, Path target) throws IOException {
         Files.createDirectories(target);
-        for (Path place : places) {
-            try (Stream<Path> files = Files.isDirectory(place) ? Files.list(place) : Stream.of(place)) {
+        for (Path location : locations) {
+            try (Stream<Path> files = Files.isDirectory(location) ? Files.list(location) : Stream.of(location)) {
                 for (Path file : files.toList()) {
                     Files.copy(file, target.resolve(String.valueOf(file.getFileName())));
                 }

@@ -35,12 +35,12 @@ class TimeLimitedContractTest {
     }
 
     /** How a test gets what an exporter has told. */
-    private interface Told {
+    private interface ExportSource {
         @Nullable
         String next() throws Exception;
     }
 
-    private static MetricsExporterContract contract(Told told) {
+    private static MetricsExporterContract contract(ExportSource source) {
         return new MetricsExporterContract() {
             @Override
             protected MetricsExporterProvider provider() {
@@ -55,7 +55,7 @@ class TimeLimitedContractTest {
             @Override
             @SuppressWarnings("NullAway") // What an author may do by mistake.
             protected String exported(MetricsExporter exporter) throws Exception {
-                return told.next();
+                return source.next();
             }
         };
     }
@@ -72,9 +72,9 @@ class TimeLimitedContractTest {
         }
     }
 
-    private static void keep(TimeLimitedContract rules, Told told) throws Throwable {
+    private static void keep(TimeLimitedContract rules, ExportSource source) throws Throwable {
         Method rule = MetricsExporterContract.class.getDeclaredMethod(RULE);
-        MetricsExporterContract contract = contract(told);
+        MetricsExporterContract contract = contract(source);
         rules.keep(rule, () -> {
             try {
                 return (Void) rule.invoke(contract);
@@ -116,13 +116,13 @@ class TimeLimitedContractTest {
 
     @Test
     void assertionFailuresPropagateUnchanged() {
-        AssertionError said = new AssertionError("said");
+        AssertionError thrown = new AssertionError("said");
         assertSame(
-                said,
+                thrown,
                 assertThrows(
                         AssertionError.class,
                         () -> keep(USUAL, () -> {
-                            throw said;
+                            throw thrown;
                         })));
         TestAbortedException skipped = new TestAbortedException("skipped");
         assertSame(
