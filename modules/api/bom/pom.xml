@@ -298,6 +298,12 @@
                     <artifactId>maven-site-plugin</artifactId>
                     <version>3.21.0</version>
                 </plugin>
+                <!-- Lets mvn spotless:apply resolve its prefix in this module too. -->
+                <plugin>
+                    <groupId>com.diffplug.spotless</groupId>
+                    <artifactId>spotless-maven-plugin</artifactId>
+                    <version>2.46.1</version>
+                </plugin>
             </plugins>
         </pluginManagement>
     </build>
