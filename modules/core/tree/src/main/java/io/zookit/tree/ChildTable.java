@@ -95,18 +95,18 @@ final class ChildTable {
     }
 
     /**
-     * Adds children in bulk. The hashes and the name lengths are passed in so that the znodes need not be read, which
+     * Adds the children at the indexes {@code from} (inclusive) to {@code to}. The hashes and the name lengths are passed in so that the znodes need not be read, which
      * would cause a CPU cache miss for each znode.
      *
      * @param hashes the hashes of their names
-     * @param totalNameBytes the total length of their names
+     * @param totalNameBytes the amount by which {@link #nameBytes} grows
      * @param usage receives the heap usage of the new slots
      * @return {@code null}, or a child whose name was already taken, in which case the table must be discarded
      */
     @Nullable
-    Znode addAll(Znode[] children, int[] hashes, long totalNameBytes, HeapUsage usage) {
+    Znode addAll(Znode[] children, int[] hashes, int from, int to, long totalNameBytes, HeapUsage usage) {
         nameBytes += totalNameBytes;
-        for (int index = 0; index < children.length; index++) {
+        for (int index = from; index < to; index++) {
             if (page(hashes[index]).containsNameOf(children[index], hashes[index])) {
                 return children[index];
             }

@@ -23,6 +23,7 @@ final class DeferredChildren {
     private Znode[] nodes = new Znode[FIRST_CAPACITY];
     private int[] hashes = new int[FIRST_CAPACITY];
     private int size;
+    private int linked;
     private long nameBytes;
 
     DeferredChildren(Znode parent, String parentPath) {
@@ -42,14 +43,23 @@ final class DeferredChildren {
     }
 
     /**
-     * Adds the children to their parent. Call it once.
+     * Adds the next children to their parent. No further child may be collected afterward.
      *
-     * @return a child whose name was already taken, or {@code null} if all were added
+     * @return a child whose name was already taken, or {@code null} if there is none
      */
     @Nullable
-    Znode link(ZnodeStore znodes) {
-        sort();
-        return znodes.linkAll(parent, nodes, hashes, nameBytes);
+    Znode link(ZnodeStore znodes, int countMax) {
+        int from = linked;
+        if (from == 0) {
+            sort();
+        }
+        linked += Math.min(countMax, size - from);
+        return znodes.linkAll(parent, nodes, hashes, from, linked, from == 0 ? nameBytes : 0);
+    }
+
+    /** Returns whether all children have been added to their parent. */
+    boolean isLinked() {
+        return linked == size;
     }
 
     /** Sorts by the leading bits of the hashes with a counting sort, and trims the arrays. */

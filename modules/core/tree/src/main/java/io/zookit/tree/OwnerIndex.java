@@ -33,6 +33,10 @@ final class OwnerIndex {
 
     /** Returns whether a raw ephemeral owner value is a session ID. */
     boolean isSession(long owner) {
+        return isSession(owner, extendedTypes);
+    }
+
+    static boolean isSession(long owner, boolean extendedTypes) {
         return extendedTypes
                 ? EphemeralOwner.isSession(owner)
                 : owner != EphemeralOwner.PERSISTENT && owner != EphemeralOwner.CONTAINER;

@@ -5,9 +5,11 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +28,19 @@ public final class TreeLoader {
      * Deferred children are added to their parents once their number reaches both this value and an eighth of the
      * tree's znode count. This bounds the heap used to hold them.
      */
-    private static final int DEFERRED_MIN = 1 << 20;
+    static final int DEFERRED_MIN = 1 << 20;
 
     private static final int DEFERRED_DIVISOR = 8;
 
+    /**
+     * Children are added to their parents in small steps, one after this many further children have been deferred. A
+     * long step would stall the thread that decodes the snapshot.
+     */
+    private static final int LINK_INTERVAL = 1 << 10;
+
     private final DataTree tree;
     private final ZnodeStore znodes;
+    private final LoadedZnode.Decoder decoder;
 
     /** Caches the last parent, because snapshots list siblings together. */
     private String parentPath = "";
@@ -44,10 +53,13 @@ public final class TreeLoader {
     private @Nullable DeferredChildren siblings;
 
     private int deferredCount;
+    /** The earlier deferred children, which are being added to their parents. */
+    private final Queue<DeferredChildren> linking = new ArrayDeque<>();
 
     TreeLoader(DataTree tree, ZnodeStore znodes) {
         this.tree = tree;
         this.znodes = znodes;
+        this.decoder = new LoadedZnode.Decoder(znodes.acls, tree.options());
     }
 
     /**
@@ -60,43 +72,39 @@ public final class TreeLoader {
      * @throws BrokenSnapshotException if the parent has not been loaded, or a duplicate znode is detected
      */
     public void load(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        take(path, copyOf(data), acl, stat);
+        add(decoder.decode(path, data, acl, stat));
     }
 
-    /** Copies a znode's data, from position to limit, into a new array for {@link #take}. Thread-safe. */
-    public static byte @Nullable [] copyOf(@Nullable ByteBuffer data) {
-        if (data == null) {
-            return null;
-        }
-        byte[] bytes = new byte[data.remaining()];
-        data.get(data.position(), bytes);
-        return bytes;
+    /** Returns the decoder that performs the first half of {@link #load}, possibly on another thread. */
+    public LoadedZnode.Decoder decoder() {
+        return decoder;
     }
 
-    /** Loads a znode like {@link #load}, but takes ownership of the data array instead of copying it. */
-    public void take(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {
-        int slash = path.lastIndexOf('/');
-        boolean isRoot = path.isEmpty() || path.equals(ZnodePath.ROOT);
-        String complete = isRoot ? ZnodePath.ROOT : path;
-        Znode above = isRoot ? null : parentOf(path, slash);
-        Znode there = znodes.root();
-        if (!isRoot) {
-            if (above == null || slash + 1 == path.length()) {
-                throw broken(path, stat, "comes without its parent");
+    /** Performs the second half of {@link #load}. Add the znodes in the order in which they were decoded. */
+    public void add(LoadedZnode loaded) {
+        String path = loaded.path;
+        Znode node = loaded.node;
+        if (path.equals(ZnodePath.ROOT)) {
+            if (znodes.root() != null) {
+                throw broken(path, node, "is there twice");
             }
-            // Defer only znodes with a cversion of 0. Such znodes never had children, so they are unlikely to be looked
-            // up as a parent before they are added to their own parent.
-            if (stat.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
-                Znode child = znodes.addUnlinked(path, slash + 1, data, acl, stat, null);
-                defer(above, child, znodes.nameHash(path, slash + 1));
-                return;
-            }
-            there = znodes.child(above, path, slash + 1, path.length());
+            znodes.add(null, path, node, null);
+            return;
         }
-        if (there != null) {
-            throw broken(complete, stat, "is there twice");
+        Znode above = parentOf(path, loaded.nameStart - 1);
+        if (above == null || loaded.nameStart == path.length()) {
+            throw broken(path, node, "comes without its parent");
         }
-        znodes.add(above, complete, data, acl, stat, null);
+        // Defer only znodes with a cversion of 0. Such znodes never had children, so they are unlikely to be looked up
+        // as a parent before they are added to their own parent.
+        if (node.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
+            znodes.addUnlinked(path, node, null);
+            defer(above, node, loaded.nameHash);
+        } else if (znodes.child(above, path, loaded.nameStart, path.length()) == null) {
+            znodes.add(above, path, node, null);
+        } else {
+            throw broken(path, node, "is there twice");
+        }
     }
 
     private void defer(Znode above, Znode child, int hash) {
@@ -105,21 +113,41 @@ public final class TreeLoader {
         }
         siblings.add(child, hash);
         if (++deferredCount >= Math.max(DEFERRED_MIN, znodes.nodeCount() / DEFERRED_DIVISOR)) {
-            linkDeferred();
+            startLinking();
+        } else if (deferredCount % LINK_INTERVAL == 0 && !linking.isEmpty()) {
+            linkNext(2 * LINK_INTERVAL);
+        }
+    }
+
+    private void startLinking() {
+        finishLinking();
+        linking.addAll(deferred.values());
+        deferred.clear();
+        siblings = null;
+        deferredCount = 0;
+    }
+
+    private void linkNext(int countMax) {
+        DeferredChildren children = linking.element();
+        Znode duplicate = children.link(znodes, countMax);
+        if (duplicate != null) {
+            String directory = children.parentPath.equals(ZnodePath.ROOT) ? "" : children.parentPath;
+            throw broken(directory + "/" + duplicate.name(), duplicate, "is there twice");
+        }
+        if (children.isLinked()) {
+            linking.remove();
+        }
+    }
+
+    private void finishLinking() {
+        while (!linking.isEmpty()) {
+            linkNext(Integer.MAX_VALUE);
         }
     }
 
     private void linkDeferred() {
-        for (DeferredChildren children : deferred.values()) {
-            Znode duplicate = children.link(znodes);
-            if (duplicate != null) {
-                String directory = children.parentPath.equals(ZnodePath.ROOT) ? "" : children.parentPath;
-                throw broken(directory + "/" + duplicate.name(), duplicate.persistedStat(), "is there twice");
-            }
-        }
-        deferred.clear();
-        siblings = null;
-        deferredCount = 0;
+        startLinking();
+        finishLinking();
     }
 
     private @Nullable Znode parentOf(String path, int slash) {
@@ -139,8 +167,8 @@ public final class TreeLoader {
         return parent;
     }
 
-    private static BrokenSnapshotException broken(String path, PersistedStat stat, String problem) {
-        return new BrokenSnapshotException("znode " + path + " (czxid " + Zxid.text(stat.czxid()) + ") " + problem
+    private static BrokenSnapshotException broken(String path, Znode node, String problem) {
+        return new BrokenSnapshotException("znode " + path + " (czxid " + Zxid.text(node.czxid()) + ") " + problem
                 + ": the snapshot is not usable, load an older one");
     }
 

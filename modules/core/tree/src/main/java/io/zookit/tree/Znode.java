@@ -5,6 +5,7 @@ import io.zookit.model.EphemeralOwner;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Stat;
 import io.zookit.tree.HeapUsage.Part;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,11 +83,50 @@ public final class Znode implements PendingZnode {
             boolean ephemeral,
             boolean digested,
             AclTable.SharedAcl sharedAcl) {
-        byte[] ownArray = longOrNull(data);
-        content = contentOf(path, nameStart, ownArray == null ? data : null);
+        this(stat, path, nameStart, data == null ? -1 : data.length, longOrNull(data), ephemeral, digested, sharedAcl);
+        if (data != null && longData == null) {
+            System.arraycopy(data, 0, content, content.length - data.length, data.length);
+        }
+    }
+
+    /** Creates a znode with a copy of the data from position to limit. The other parameters are as above. */
+    static Znode copying(
+            PersistedStat stat,
+            String path,
+            int nameStart,
+            @Nullable ByteBuffer data,
+            boolean ephemeral,
+            boolean digested,
+            AclTable.SharedAcl sharedAcl) {
+        int length = data == null ? -1 : data.remaining();
+        byte[] ownArray = length >= OWN_ARRAY_BYTES_MIN ? new byte[length] : null;
+        Znode node = new Znode(stat, path, nameStart, length, ownArray, ephemeral, digested, sharedAcl);
+        if (data != null) {
+            byte[] target = node.content();
+            data.get(data.position(), target, target.length - length, length);
+        }
+        return node;
+    }
+
+    /**
+     * Creates a znode whose data the caller fills in.
+     *
+     * @param dataLength -1 for null data
+     * @param ownArray the array for large data, or {@code null} to reserve space after the name
+     */
+    private Znode(
+            PersistedStat stat,
+            String path,
+            int nameStart,
+            int dataLength,
+            byte @Nullable [] ownArray,
+            boolean ephemeral,
+            boolean digested,
+            AclTable.SharedAcl sharedAcl) {
+        content = contentOf(path, nameStart, ownArray == null ? Math.max(0, dataLength) : 0);
         longData = ownArray;
         this.sharedAcl = sharedAcl;
-        marks = (data == null ? 0 : HAS_DATA) | (ephemeral ? EPHEMERAL : 0) | (digested ? DIGESTED : 0);
+        marks = (dataLength < 0 ? 0 : HAS_DATA) | (ephemeral ? EPHEMERAL : 0) | (digested ? DIGESTED : 0);
         czxid = stat.czxid();
         mzxid = stat.mzxid();
         ctime = stat.ctime();
@@ -108,8 +148,7 @@ public final class Znode implements PendingZnode {
         return data != null && data.length >= OWN_ARRAY_BYTES_MIN ? data : null;
     }
 
-    private static byte[] contentOf(String path, int nameStart, byte @Nullable [] data) {
-        int dataLength = data == null ? 0 : data.length;
+    private static byte[] contentOf(String path, int nameStart, int dataLength) {
         int nameLength = NameBytes.length(path, nameStart, path.length());
         int prefixLength = 1;
         for (int rest = nameLength >>> LENGTH_BITS; rest != 0; rest >>>= LENGTH_BITS) {
@@ -122,10 +161,7 @@ public final class Znode implements PendingZnode {
             rest >>>= LENGTH_BITS;
         }
         content[prefixLength - 1] = (byte) rest;
-        int dataOffset = NameBytes.write(path, nameStart, path.length(), content, prefixLength);
-        if (data != null) {
-            System.arraycopy(data, 0, content, dataOffset, dataLength);
-        }
+        NameBytes.write(path, nameStart, path.length(), content, prefixLength);
         return content;
     }
 

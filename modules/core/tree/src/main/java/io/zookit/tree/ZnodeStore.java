@@ -256,37 +256,30 @@ final class ZnodeStore {
             List<Acl> acl,
             PersistedStat stat,
             @Nullable ProposedChange predicted) {
-        int nameStart = path.lastIndexOf('/') + 1;
-        Znode node = addUnlinked(path, nameStart, data, acl, stat, predicted);
+        boolean digested = digestEnabled && NodeDigest.counts(path);
+        boolean ephemeral = owners.isSession(stat.ephemeralOwner());
+        Znode node = new Znode(stat, path, path.lastIndexOf('/') + 1, data, ephemeral, digested, acls.use(acl));
+        add(parent, path, node, predicted);
+        return node;
+    }
+
+    /** Adds a new znode whose ACL is already in the {@link AclTable}. */
+    void add(@Nullable Znode parent, String path, Znode node, @Nullable ProposedChange predicted) {
+        addUnlinked(path, node, predicted);
         if (parent == null) {
             root = node;
         } else {
-            parent.addChild(node, nameHash(path, nameStart), usage);
+            parent.addChild(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), usage);
         }
         changeCount++;
         if (!quotas.isEmpty()) {
             quotas.changed(path, 1, node.dataBytes());
         }
-        return node;
     }
 
-    /** Returns the hash of the name that starts at the given index of a path. */
-    int nameHash(String path, int nameStart) {
-        return names.of(path, nameStart, path.length());
-    }
-
-    /** Creates a znode and updates the digest, the counters and the indexes, but does not add it to its parent. */
-    Znode addUnlinked(
-            String path,
-            int nameStart,
-            byte @Nullable [] data,
-            List<Acl> acl,
-            PersistedStat stat,
-            @Nullable ProposedChange predicted) {
-        boolean digested = digestEnabled && NodeDigest.counts(path);
-        boolean ephemeral = owners.isSession(stat.ephemeralOwner());
-        Znode node = new Znode(stat, path, nameStart, data, ephemeral, digested, acls.use(acl));
-        if (digested) {
+    /** Updates the digest, the counters and the indexes for a new znode, but does not add it to its parent. */
+    void addUnlinked(String path, Znode node, @Nullable ProposedChange predicted) {
+        if (node.isDigested()) {
             setDigest(node, digest(path, node, predicted));
         }
         if (walk != null) {
@@ -294,16 +287,16 @@ final class ZnodeStore {
         }
         node.count(usage, 1);
         countIfTransient(node, path, 1);
-        owners.add(path, stat.ephemeralOwner());
+        owners.add(path, node.ephemeralOwner());
         nodeCount++;
         dataBytes += path.length() + node.dataBytes();
-        return node;
     }
 
     /** Adds znodes from {@link #addUnlinked} to a parent that already has children; see {@link ChildTable#addAll}. */
     @Nullable
-    Znode linkAll(Znode parent, Znode[] children, int[] hashes, long nameBytes) {
-        return Objects.requireNonNull(parent.children(), "children").addAll(children, hashes, nameBytes, usage);
+    Znode linkAll(Znode parent, Znode[] children, int[] hashes, int from, int to, long nameBytes) {
+        return Objects.requireNonNull(parent.children(), "children")
+                .addAll(children, hashes, from, to, nameBytes, usage);
     }
 
     /**

@@ -15,6 +15,7 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,52 @@ class TreeLoaderTest {
         assertEquals(LEAF, tree.find("/a/ä9999/child").persistedStat());
         assertEquals(TreeModel.of(tree).digest(), tree.digest());
         assertEquals(0, tree.changeCount());
+    }
+
+    /** The load ends, or needs a deferred parent, while earlier children are still being added to their parents. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void childrenThatAreLinkedInStepsAreAllFound(boolean needsDeferredParent) {
+        int children = TreeLoader.DEFERRED_MIN / 2 + 100_000;
+        TreeLoader loader = tree.startLoad();
+        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        for (String directory : List.of("/a", "/b")) {
+            loader.load(directory, null, Acl.OPEN_UNSAFE, STAT);
+            for (int i = 0; i < children; i++) {
+                loader.load(directory + "/" + i, null, Acl.OPEN_UNSAFE, LEAF);
+            }
+        }
+        if (needsDeferredParent) {
+            loader.load("/b/5000/child", null, Acl.OPEN_UNSAFE, LEAF);
+        }
+        loader.finish(1);
+
+        for (String directory : List.of("/a", "/b")) {
+            long nameBytes = 0;
+            for (int i = 0; i < children; i++) {
+                nameBytes += tree.find(directory + "/" + i).name().length();
+            }
+            assertEquals(children, tree.find(directory).childCount());
+            assertEquals(nameBytes, tree.find(directory).childNameBytes());
+        }
+        assertEquals(needsDeferredParent ? 1 : 0, tree.find("/b/5000").childCount());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 511, 512, 5_000})
+    void dataIsCopiedFromItsBuffer(int length) {
+        byte[] bytes = new byte[length + 3];
+        new Random(length).nextBytes(bytes);
+        byte[] expected = Arrays.copyOfRange(bytes, 2, 2 + length);
+        TreeLoader loader = tree.startLoad();
+        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        LoadedZnode loaded = loader.decoder().decode("/name", ByteBuffer.wrap(bytes, 2, length), Acl.OPEN_UNSAFE, LEAF);
+        Arrays.fill(bytes, (byte) 0);
+        loader.add(loaded);
+        loader.finish(1);
+
+        assertArrayEquals(expected, TreeModel.data(tree.find("/name")));
+        assertEquals(TreeModel.of(tree).digest(), tree.digest());
     }
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import org.mapdb.volume.Volume;
 final class DiskVolume extends Volume {
     private final Path path;
     private final DiskFile file;
+    private ByteBuffer tableNode = ByteBuffer.allocate(0);
 
     private DiskVolume(Path path, DiskFile file) {
         this.path = path;
@@ -103,13 +104,19 @@ final class DiskVolume extends Volume {
         return read(offset, 1).get(0);
     }
 
+    /** Returns a view of a reused buffer, valid until the next call. MapDB decodes each table node immediately. */
     @Override
     public DataInput2 getDataInput(long offset, int length) {
         // A corrupt table can request any length; a valid one never requests more than a page.
         if (length > SnapshotLayout.PAGE_BYTES) {
             throw new StorageException("the table in " + path + " requests " + length + " bytes at once", null);
         }
-        return new DataInput2.ByteArray(read(offset, length).array());
+        requireRange(offset, length);
+        if (tableNode.capacity() < length) {
+            tableNode = ByteBuffer.allocate(length);
+        }
+        readInto(offset, tableNode.clear().limit(length));
+        return new DataInput2.ByteBuffer(tableNode.flip(), 0);
     }
 
     @Override
@@ -117,10 +124,14 @@ final class DiskVolume extends Volume {
         readInto(offset, ByteBuffer.wrap(target, targetOffset, length));
     }
 
-    private ByteBuffer read(long offset, int length) {
+    private void requireRange(long offset, int length) {
         if (length < 0 || offset < 0 || offset > length() - length) {
             throw new StorageException(path + " ends before offset " + (offset + length), null);
         }
+    }
+
+    private ByteBuffer read(long offset, int length) {
+        requireRange(offset, length);
         ByteBuffer buffer = ByteBuffer.allocate(length);
         readInto(offset, buffer);
         return buffer;

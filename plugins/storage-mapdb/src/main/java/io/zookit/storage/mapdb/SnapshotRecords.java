@@ -43,12 +43,13 @@ final class SnapshotRecords {
 
     /** Decodes complete records whose checksum has already been verified. */
     void take(ByteBuffer bytes) {
+        ByteBuffer readOnly = bytes.asReadOnlyBuffer();
         while (bytes.hasRemaining()) {
             byte type = bytes.get();
             switch (type) {
                 case SnapshotLayout.SESSION -> session(bytes);
                 case SnapshotLayout.ACL -> lists.add(list(bytes));
-                case SnapshotLayout.NODE -> node(bytes);
+                case SnapshotLayout.NODE -> node(bytes, readOnly);
                 default -> throw damaged.apply("a record is of the unknown type " + type);
             }
         }
@@ -88,7 +89,7 @@ final class SnapshotRecords {
         }
     }
 
-    private void node(ByteBuffer bytes) {
+    private void node(ByteBuffer bytes, ByteBuffer readOnly) {
         String path;
         List<Acl> list;
         PersistedStat stat;
@@ -101,7 +102,7 @@ final class SnapshotRecords {
             }
             list = lists.get(number);
             stat = stat(bytes);
-            data = data(bytes);
+            data = data(bytes, readOnly);
         } catch (BufferUnderflowException e) {
             throw tooShort();
         }
@@ -122,13 +123,13 @@ final class SnapshotRecords {
                 bytes.getLong());
     }
 
-    private @Nullable ByteBuffer data(ByteBuffer bytes) {
+    private @Nullable ByteBuffer data(ByteBuffer bytes, ByteBuffer readOnly) {
         int length = bytes.getInt();
         if (length == -1) {
             return null;
         }
         requireRemaining(bytes, length);
-        ByteBuffer data = bytes.slice(bytes.position(), length).asReadOnlyBuffer();
+        ByteBuffer data = readOnly.slice(bytes.position(), length);
         bytes.position(bytes.position() + length);
         return data;
     }

@@ -15,6 +15,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
+import io.zookit.tree.LoadedZnode;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
@@ -275,6 +276,7 @@ public final class Recovery {
         private final DataTree tree;
         private final SessionTable<ClientConnection> sessions;
         private final TreeLoader loader;
+        private final LoadedZnode.Decoder decoder;
         private final RecoveryApplier work;
         private @Nullable Long digest;
         private long exactFrom;
@@ -284,6 +286,7 @@ public final class Recovery {
             this.work = work;
             this.sessions = sessions;
             this.loader = tree.startLoad();
+            this.decoder = loader.decoder();
         }
 
         @Override
@@ -293,10 +296,8 @@ public final class Recovery {
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            // Copy the data and the ACL, because the storage may reuse its buffer and its list.
-            byte[] bytes = TreeLoader.copyOf(data);
-            List<Acl> entries = List.copyOf(acl);
-            work.add(() -> loader.take(path, bytes, entries, stat), path.length() + (bytes == null ? 0 : bytes.length));
+            LoadedZnode loaded = decoder.decode(path, data, acl, stat);
+            work.add(() -> loader.add(loaded), path.length() + (data == null ? 0 : data.remaining()));
             progress.znode();
         }
 

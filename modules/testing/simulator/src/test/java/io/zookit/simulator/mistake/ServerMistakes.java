@@ -49,8 +49,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "Recovery",
-                            "loader.take(path, bytes, entries, stat)",
-                            "loader.take(path, bytes, Acl.OPEN_UNSAFE, stat)"))),
+                            "decoder.decode(path, data, acl, stat)",
+                            "decoder.decode(path, data, Acl.OPEN_UNSAFE, stat)"))),
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
