@@ -6,6 +6,7 @@ import io.zookit.kernel.stall.TaskSample;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +20,18 @@ final class LifecycleStalls {
      * Runs a task on the calling thread and logs any plugin that blocks it for a long time.
      *
      * @param activity the activity for log messages, such as "start"
+     * @param progress see {@link Plugins#progress}
      */
-    static void during(String activity, StackAttribution blame, String serverName, Runnable work) {
+    static void during(
+            String activity,
+            StackAttribution blame,
+            ToLongFunction<Thread> progress,
+            String serverName,
+            Runnable work) {
         StallWatchdog watchdog = null;
         try {
             ThreadFactory threads = new NamedThreads(serverName, activity + "-watch");
-            watchdog = watchCurrentThread(activity, blame, threads, StallWatchdog.INTERVAL_MILLIS, LOG::warn);
+            watchdog = watchCurrentThread(activity, blame, progress, threads, StallWatchdog.INTERVAL_MILLIS, LOG::warn);
         } catch (OutOfMemoryError noThread) {
             // A server that is stopping because it cannot create threads must still be able to stop.
             LOG.warn("Continuing the {} without monitoring plugins for stalls: {}", activity, noThread.toString());
@@ -43,12 +50,20 @@ final class LifecycleStalls {
      * slow plugins are not reported.
      */
     static StallWatchdog watchCurrentThread(
-            String activity, StackAttribution blame, ThreadFactory threads, long intervalMillis, Consumer<String> log) {
+            String activity,
+            StackAttribution blame,
+            ToLongFunction<Thread> progress,
+            ThreadFactory threads,
+            long intervalMillis,
+            Consumer<String> log) {
         Thread watched = Thread.currentThread();
         return StallWatchdog.start(
                 threads,
                 intervalMillis,
-                () -> List.of(new TaskSample("server " + activity, watched, blame.of(watched.getStackTrace()))),
+                () -> List.of(new TaskSample(
+                        "server " + activity,
+                        watched,
+                        List.of(blame.of(watched.getStackTrace()), progress.applyAsLong(watched)))),
                 thread -> blame.holding(thread.getStackTrace()),
                 log);
     }

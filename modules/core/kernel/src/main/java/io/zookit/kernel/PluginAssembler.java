@@ -80,7 +80,7 @@ final class PluginAssembler {
         }
         blame.know(found);
         Map<DiscoveredPlugin, Object> products = new LinkedHashMap<>();
-        LifecycleStalls.during("start", blame, surroundings.serverName(), () -> {
+        LifecycleStalls.during("start", blame, thread -> 0, surroundings.serverName(), () -> {
             Map<DiscoveredPlugin, List<Setting>> settings = Plugins.declared(found, problems);
             if (isWhole()) {
                 checkKeys(settings, discovery.installed());

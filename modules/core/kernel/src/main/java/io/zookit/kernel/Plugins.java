@@ -10,6 +10,7 @@ import io.zookit.kernel.diagnostics.TimeLimitedCalls;
 import io.zookit.kernel.isolation.ContextLoader;
 import io.zookit.kernel.isolation.IsolatedPages;
 import io.zookit.kernel.isolation.IsolatedScheme;
+import io.zookit.kernel.isolation.IsolatedStorage;
 import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.Discovery;
 import io.zookit.kernel.loading.PluginName;
@@ -357,12 +358,25 @@ public final class Plugins {
     }
 
     /**
+     * Returns a number that changes while a thread makes progress within one long plugin call, such as reading a large
+     * snapshot. Thread-safe.
+     */
+    public long progress(Thread thread) {
+        for (Object product : products.values()) {
+            if (product instanceof IsolatedStorage storage) {
+                return storage.znodesRead(thread);
+            }
+        }
+        return 0;
+    }
+
+    /**
      * Runs a task on the calling thread and logs any plugin that blocks the task for a long time.
      *
      * @param what the activity for log messages: "start" or "stop"
      */
     public void watch(String what, Runnable work) {
-        LifecycleStalls.during(what, blame, serverName, work);
+        LifecycleStalls.during(what, blame, this::progress, serverName, work);
     }
 
     /** Returns the pages that plugins offer on the administration port, in configuration order. Called once. */

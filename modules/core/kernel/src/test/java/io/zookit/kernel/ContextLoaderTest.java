@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.kernel.isolation.ContextLoader;
+import io.zookit.kernel.isolation.IsolatedStorage;
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -28,6 +32,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +73,34 @@ class ContextLoaderTest {
         Storage made = (Storage) new ContextLoader(loader).make(() -> nothing);
         String message = assertThrows(StorageException.class, made::log).getMessage();
         assertEquals(nothing.getClass().getName() + " has no log: the method returned null", message);
+    }
+
+    @Test
+    void readingASnapshotCountsAsProgressOfTheReadingThreadOnly() {
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        Thread other = new Thread(() -> {});
+        AtomicReference<IsolatedStorage> storage = new AtomicReference<>();
+        List<Long> progress = new ArrayList<>();
+        Object snapshots = Proxy.newProxyInstance(
+                Storage.class.getClassLoader(), new Class<?>[] {SnapshotStore.class}, (proxy, method, arguments) -> {
+                    for (String path : List.of("/", "/a")) {
+                        ((SnapshotSink) arguments[1]).node(path, null, Acl.OPEN_UNSAFE, stat);
+                        progress.add(storage.get().znodesRead(Thread.currentThread()));
+                        progress.add(storage.get().znodesRead(other));
+                    }
+                    return null;
+                });
+        Object given = Proxy.newProxyInstance(
+                Storage.class.getClassLoader(),
+                new Class<?>[] {Storage.class},
+                (proxy, method, arguments) -> snapshots);
+        storage.set((IsolatedStorage) new ContextLoader(loader).make(() -> given));
+
+        storage.get().snapshots().read(1, (SnapshotSink) recording(SnapshotSink.class));
+
+        assertEquals(List.of(1L, 0L, 2L, 0L), progress);
+        assertEquals(2, calls.size());
+        assertEquals(0, storage.get().znodesRead(Thread.currentThread()));
     }
 
     private void assertEveryMethodIsPassedOn(Class<?> kind) throws Exception {

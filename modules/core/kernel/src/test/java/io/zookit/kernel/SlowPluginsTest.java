@@ -71,7 +71,7 @@ class SlowPluginsTest {
     @Test
     void aPluginThatKeepsTheStartWaitingIsNamed() throws InterruptedException {
         CountDownLatch named = new CountDownLatch(1);
-        StallWatchdog watch = LifecycleStalls.watchCurrentThread("start", blame, Thread::new, 1, line -> {
+        StallWatchdog watch = LifecycleStalls.watchCurrentThread("start", blame, thread -> 0, Thread::new, 1, line -> {
             lines.add(line);
             named.countDown();
         });

@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,21 +64,24 @@ final class StallMonitor {
      *
      * @param tasks supplies the current tasks of the other server threads
      * @param blockingPlugin returns the plugin that a thread is executing, if there is one
+     * @param progress returns a number that changes while a thread makes progress within one task
      */
     synchronized void start(
             Supplier<Collection<RunningTask>> tasks,
             Function<Thread, Optional<String>> blockingPlugin,
+            ToLongFunction<Thread> progress,
             ThreadFactory threads) {
         if (!stopped) {
             watchdog = StallWatchdog.start(
-                    threads, StallWatchdog.INTERVAL_MILLIS, () -> sample(tasks.get()), blockingPlugin, log);
+                    threads, StallWatchdog.INTERVAL_MILLIS, () -> sample(tasks.get(), progress), blockingPlugin, log);
         }
     }
 
-    private List<TaskSample> sample(Collection<RunningTask> others) {
+    private List<TaskSample> sample(Collection<RunningTask> others, ToLongFunction<Thread> progress) {
         return Stream.of(others, pages.runningTasks(), metrics.runningTasks())
                 .flatMap(Collection::stream)
-                .map(task -> new TaskSample(task.work(), task.thread(), task))
+                .map(task ->
+                        new TaskSample(task.work(), task.thread(), List.of(task, progress.applyAsLong(task.thread()))))
                 .toList();
     }
 

@@ -169,6 +169,7 @@ public final class ZookitServer implements AutoCloseable {
                         .flatMap(List::stream)
                         .toList(),
                 plugins::holding,
+                plugins::progress,
                 new NamedThreads(name, "standstill-watch"));
         storage.archive()
                 .map(archive -> new ServerHistory(watched, archive, config.dataDir(), surroundings.clock()))

@@ -54,7 +54,8 @@ class WordsTest {
                 RawClient client = RawClient.open(server.address())) {
             client.create("/app", "x".repeat(length), 0);
             assertEquals(0, client.getData("/app", false).error());
-            String response = sendCommand(server, "mntr").replaceFirst("(?s).*\nzk_sum_app_read_per_namespace\t(\\d+)\n.*", "$1");
+            String response =
+                    sendCommand(server, "mntr").replaceFirst("(?s).*\nzk_sum_app_read_per_namespace\t(\\d+)\n.*", "$1");
             assertEquals(length + 4 + 68, Integer.parseInt(response), "the data with its length, and the stat");
         }
     }
@@ -142,7 +143,9 @@ class WordsTest {
             assertTrue(dump.contains("\nSessions with Ephemerals (1):\n" + session + ":\n\t/e\n"), dump);
             assertTrue(sendCommand(server, "conf")
                     .startsWith("clientPort=" + server.address().getPort() + "\n"));
-            assertTrue(sendCommand(server, "cons").contains(",sid=" + session + ",lop=EXIS,"), sendCommand(server, "cons"));
+            assertTrue(
+                    sendCommand(server, "cons").contains(",sid=" + session + ",lop=EXIS,"),
+                    sendCommand(server, "cons"));
         }
     }
 

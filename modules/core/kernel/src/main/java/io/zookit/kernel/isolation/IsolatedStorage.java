@@ -11,22 +11,33 @@ import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps a storage so that calls run with the plugin's class loader as the context class loader. The storage can then
  * find its own libraries on every server thread.
  */
-final class IsolatedStorage implements Storage {
+public final class IsolatedStorage implements Storage {
     private final Storage given;
     private final ContextLoader context;
     /** The cached log wrapper, because callers fetch the log for every write. Any thread may replace it. */
     private volatile @Nullable IsolatedLog log;
 
+    /** The sink of each thread that is reading a snapshot. */
+    private final Map<Thread, CountingSink> reads = new ConcurrentHashMap<>();
+
     IsolatedStorage(Storage given, ContextLoader context) {
         this.given = given;
         this.context = context;
+    }
+
+    /** Returns the number of znodes that a thread has read from its current snapshot, or 0 if it reads none. */
+    public long znodesRead(Thread thread) {
+        CountingSink sink = reads.get(thread);
+        return sink == null ? 0 : sink.znodes();
     }
 
     @Override
@@ -62,7 +73,7 @@ final class IsolatedStorage implements Storage {
 
     @Override
     public SnapshotStore snapshots() {
-        return new Snapshots(part(given.snapshots(), "snapshots"), context);
+        return new Snapshots(part(given.snapshots(), "snapshots"), context, reads);
     }
 
     @Override
@@ -127,7 +138,8 @@ final class IsolatedStorage implements Storage {
         }
     }
 
-    private record Snapshots(SnapshotStore given, ContextLoader context) implements SnapshotStore {
+    private record Snapshots(SnapshotStore given, ContextLoader context, Map<Thread, CountingSink> reads)
+            implements SnapshotStore {
         @Override
         public List<Long> zxids() {
             return context.call(given::zxids);
@@ -140,10 +152,13 @@ final class IsolatedStorage implements Storage {
 
         @Override
         public void read(long zxid, SnapshotSink sink) {
+            CountingSink counting = new CountingSink(sink);
+            reads.put(Thread.currentThread(), counting);
             ClassLoader before = context.enter();
             try {
-                given.read(zxid, sink);
+                given.read(zxid, counting);
             } finally {
+                reads.remove(Thread.currentThread());
                 ContextLoader.leave(before);
             }
         }

@@ -99,7 +99,8 @@ public final class ProviderLoader {
                 String message = String.valueOf(root.getMessage());
                 // The JVM's message starts with the offending class, which may not be the provider.
                 String type = root instanceof UnsupportedClassVersionError
-                        ? message.substring(0, Math.max(0, message.indexOf(' '))).replace('/', '.')
+                        ? message.substring(0, Math.max(0, message.indexOf(' ')))
+                                .replace('/', '.')
                         : current;
                 String reason = ClassVersionErrors.newerJava(message)
                         .orElse("cannot be created: " + root

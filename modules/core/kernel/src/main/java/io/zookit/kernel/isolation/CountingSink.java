@@ -1,0 +1,44 @@
+package io.zookit.kernel.isolation;
+
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
+import io.zookit.spi.storage.SnapshotSink;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Forwards a snapshot to another sink and counts its znodes. One thread writes, and any thread may read the count. */
+final class CountingSink implements SnapshotSink {
+    private final SnapshotSink next;
+    private final AtomicLong znodes = new AtomicLong();
+
+    CountingSink(SnapshotSink next) {
+        this.next = next;
+    }
+
+    long znodes() {
+        return znodes.getOpaque();
+    }
+
+    @Override
+    public void session(long id, int timeoutMillis) {
+        next.session(id, timeoutMillis);
+    }
+
+    @Override
+    public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+        znodes.setOpaque(znodes.getPlain() + 1);
+        next.node(path, data, acl, stat);
+    }
+
+    @Override
+    public void mayHoldLater(long zxid) {
+        next.mayHoldLater(zxid);
+    }
+
+    @Override
+    public void end(@Nullable Long digest) {
+        next.end(digest);
+    }
+}
