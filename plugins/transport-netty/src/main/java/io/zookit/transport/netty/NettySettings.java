@@ -116,7 +116,8 @@ record NettySettings(
 
     static NettySettings read(Settings settings) {
         int configured = (int) settings.number("threads", 0, 1024);
-        int threads = configured > 0 ? configured : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        int threads =
+                configured > 0 ? configured : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         long high = settings.number("writeHighBytes", 1, BYTES_MAX);
         long low = settings.number("writeLowBytes", 0, BYTES_MAX);
         if (low > high) {

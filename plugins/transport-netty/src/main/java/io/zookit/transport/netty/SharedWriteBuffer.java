@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shared direct buffer through which an event loop writes heap bytes to its sockets, one piece at a time. Each
@@ -26,6 +27,8 @@ final class SharedWriteBuffer {
     private final Runnable used;
     private long round;
     private int regions;
+    /** The longest array range that the last write of this cycle left in the buffer. */
+    private @Nullable CopiedRange copied;
 
     /**
      * Creates the buffer.
@@ -39,6 +42,7 @@ final class SharedWriteBuffer {
     /** Resets the quotas of all connections. */
     void nextRound() {
         round++;
+        copied = null;
     }
 
     /** Adjusts the number of {@link ImmutableRegion}s that are not yet completely written. */
@@ -64,18 +68,57 @@ final class SharedWriteBuffer {
             return 0;
         }
         used.run();
-        buffer.clear();
-        int filled = 0;
-        for (Iterator<ByteBuffer> each = sources.iterator(); filled < length && each.hasNext(); ) {
-            ByteBuffer source = each.next();
-            int taken = Math.min(source.remaining(), length - filled);
-            buffer.put(filled, source, source.position(), taken);
-            filled += taken;
-        }
+        int filled = fill(sources, length);
         int written = Math.max(0, target.write(buffer.limit(filled)));
         // After a partial write the socket is full, and another piece would be copied in vain.
         share.written = written < filled ? SHARE_BYTES_MAX : share.written + written;
         return written;
+    }
+
+    /**
+     * Copies up to {@code length} bytes into the buffer and returns their number. When many connections receive the
+     * same body after headers of equal length, the body is copied only for the first.
+     */
+    private int fill(Iterable<ByteBuffer> sources, int length) {
+        CopiedRange previous = copied;
+        copied = null;
+        buffer.clear();
+        int filled = 0;
+        for (Iterator<ByteBuffer> each = sources.iterator(); filled < length && each.hasNext(); ) {
+            ByteBuffer source = each.next();
+            int count = Math.min(source.remaining(), length - filled);
+            if (previous == null || !previous.matches(source, count, filled)) {
+                buffer.put(filled, source, source.position(), count);
+            }
+            if (source.hasArray() && (copied == null || count > copied.length)) {
+                copied = new CopiedRange(source, count, filled);
+            }
+            filled += count;
+        }
+        return filled;
+    }
+
+    /** A range of an immutable array, and the position of its copy in the buffer. */
+    private static final class CopiedRange {
+        private final byte[] array;
+        private final int offset;
+        private final int length;
+        private final int position;
+
+        CopiedRange(ByteBuffer source, int length, int position) {
+            this.array = source.array();
+            this.offset = source.arrayOffset() + source.position();
+            this.length = length;
+            this.position = position;
+        }
+
+        boolean matches(ByteBuffer source, int count, int target) {
+            return source.hasArray()
+                    && source.array() == array
+                    && source.arrayOffset() + source.position() == offset
+                    && count == length
+                    && target == position;
+        }
     }
 
     /** Returns the remaining quota of a connection in this cycle. */
