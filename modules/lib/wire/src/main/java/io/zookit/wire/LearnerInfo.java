@@ -20,7 +20,8 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
     public static final int SESSION_FENCING = 1 << 30;
 
     /**
-     * A flag in the protocol version: the learner supports heartbeats, member reports and leader transfer. A leader that supports them too sets
+     * A flag in the protocol version: the learner supports heartbeats, member reports and leader transfer, and
+     * treats ACK and COMMIT as cumulative. A leader that supports them too sets
      * the flag in its {@link QuorumMessage.LeaderInfo} to that learner.
      */
     public static final int SUPERVISION = 1 << 29;

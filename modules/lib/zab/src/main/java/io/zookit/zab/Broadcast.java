@@ -203,19 +203,27 @@ final class Broadcast implements BroadcastState {
     private void announce(long zxid) {
         RecentLog recent = core.log.recent();
         for (int i = recent.indexAfter(committedZxid); i < recent.size() && recent.zxid(i) <= zxid; i++) {
-            announce(recent.zxid(i), recent.record(i));
+            boolean isLast =
+                    i + 1 == recent.size() || recent.zxid(i + 1) > zxid || recent.zxid(i + 1) == reconfigurationZxid;
+            announce(recent.zxid(i), recent.record(i), isLast);
             committedZxid = recent.zxid(i);
         }
     }
 
-    private void announce(long zxid, byte[] record) {
+    /**
+     * Announces one commit. ZooKeeper's protocol has a COMMIT for each transaction, but a follower that supports
+     * supervision treats COMMIT as cumulative.
+     *
+     * @param isLast whether no further COMMIT of this batch follows
+     */
+    private void announce(long zxid, byte[] record, boolean isLast) {
         QuorumMessage commit = null;
         QuorumMessage inform = null;
         for (Learner learner : learners.all()) {
             if (learner.isLive() && learner.isObserver()) {
                 inform = inform == null ? inform(zxid, record) : inform;
                 learner.send(inform, record.length);
-            } else if (learner.isLive()) {
+            } else if (learner.isLive() && (isLast || !learner.supportsSupervision())) {
                 commit = commit == null ? commit(zxid) : commit;
                 learner.send(commit);
             }

@@ -142,7 +142,8 @@ final class CommitFloor {
 
     /** Reports a conflict with a leader whose zxids are above the floor but whose history contains no client writes. */
     void meetsEmpty(long leader) {
-        reportConflict(leader, "server " + leader + " is the leader but has no data, while this server has committed data");
+        reportConflict(
+                leader, "server " + leader + " is the leader but has no data, while this server has committed data");
     }
 
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */

@@ -206,7 +206,8 @@ final class Election {
         LastNotification last = lastNotifications.remove(serverId);
         LastNotification latest = new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), now);
         boolean repeated = last != null
-                && last.equals(new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), last.millis()))
+                && last.equals(
+                        new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), last.millis()))
                 && now - last.millis() < core.settings.notificationMillisMin() / 2;
         lastNotifications.put(serverId, repeated ? last : latest);
         if (lastNotifications.size() > NON_VOTERS_MAX) {

@@ -42,17 +42,24 @@ class Following extends LearnerRole {
         }
     }
 
-    /** Acknowledges the durable proposals. Those committed before NEWLEADER are covered by the ACK of NEWLEADER. */
+    /**
+     * Acknowledges the durable proposals. Those committed before NEWLEADER are covered by the ACK of NEWLEADER.
+     * ZooKeeper's protocol has an ACK for each proposal, but a leader that supports supervision treats ACK as cumulative.
+     */
     private void acknowledge() {
         if (step() != Step.SERVING) {
             return;
         }
-        while (!unacknowledged.isEmpty() && unacknowledged.element() <= core.log.durableZxid()) {
+        while (canAcknowledge()) {
             long zxid = unacknowledged.remove();
-            if (zxid > committedAtNewLeader()) {
+            if (zxid > committedAtNewLeader() && !(isSupervised() && canAcknowledge())) {
                 send(new QuorumMessage.Ack(zxid));
             }
         }
+    }
+
+    private boolean canAcknowledge() {
+        return !unacknowledged.isEmpty() && unacknowledged.element() <= core.log.durableZxid();
     }
 
     /**

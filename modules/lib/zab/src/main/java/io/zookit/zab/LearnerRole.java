@@ -125,6 +125,10 @@ abstract class LearnerRole extends ActiveRole {
         return committedAtNewLeader;
     }
 
+    final boolean isSupervised() {
+        return supervised;
+    }
+
     final void send(QuorumMessage message) {
         link.send(message);
     }

@@ -78,6 +78,8 @@ final class Cluster {
         /** The learners that this server has started to synchronize with DIFF or SNAP, in order. */
         final List<Server> synchronizations = new ArrayList<>();
 
+        final List<QuorumMessage> received = new ArrayList<>();
+
         List<MemberState> reports = List.of();
         final ArrayDeque<Runnable> disk = new ArrayDeque<>();
         final ArrayDeque<Runnable> events = new ArrayDeque<>();
@@ -208,6 +210,7 @@ final class Cluster {
         }
 
         void receive(long link, QuorumMessage message) {
+            received.add(message);
             node.received(link, message);
         }
 

@@ -88,7 +88,6 @@ final class LinkOutput {
     void add(QuorumMessage message) {
         round.add(message);
         roundBytes += bytes(message);
-        waitingBytes.addAndGet(bytes(message));
     }
 
     /**
@@ -106,7 +105,6 @@ final class LinkOutput {
         if (stream.isPrompt() && roundBytes <= PROMPT_BYTES_MAX && unwritten.get() == 0) {
             ByteBuffer left = writeNow();
             if (!left.hasRemaining()) {
-                waitingBytes.addAndGet(-roundBytes);
                 round.clear();
                 roundBytes = 0;
                 return true;
@@ -115,6 +113,7 @@ final class LinkOutput {
             left.get(bytes);
             rest = new Piece.Rest(bytes, packets, roundBytes);
         }
+        waitingBytes.addAndGet(roundBytes);
         round = new ArrayList<>();
         roundBytes = 0;
         boolean fits = waiting.tryAcquire(packets);

@@ -1,6 +1,5 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;
 import java.nio.ByteBuffer;
@@ -42,36 +41,9 @@ final class PacketBatch {
     }
 
     private void add(QuorumMessage next) {
-        int last = messages.size() - 1;
-        if (last >= 0 && covers(next, messages.get(last))) {
-            messages.set(last, next);
-        } else {
-            messages.add(next);
-            // Charge at least one kilobyte per packet, so that the number of small packets is limited too.
-            kilobytes = Math.min(kilobytes + 1 + LinkOutput.bytes(next) / 1024, kilobytesMax);
-        }
-    }
-
-    /**
-     * Returns whether a message supersedes the previous one. The protocol sends an ACK and a COMMIT per transaction,
-     * but the Zab node treats both as cumulative and needs only the last message of a consecutive run. Dropping the
-     * others saves about 3% of an ensemble's CPU time under pipelined writes.
-     */
-    private static boolean covers(QuorumMessage next, QuorumMessage before) {
-        if (next instanceof QuorumMessage.Ack ack && before instanceof QuorumMessage.Ack earlier) {
-            return isNextTransaction(ack.zxid(), earlier.zxid());
-        }
-        return next instanceof QuorumMessage.Commit commit
-                && before instanceof QuorumMessage.Commit earlier
-                && isNextTransaction(commit.zxid(), earlier.zxid());
-    }
-
-    /**
-     * Returns whether two zxids are consecutive transactions. A zxid with counter 0 does not qualify, because an ACK
-     * with that zxid acknowledges NEWLEADER rather than a transaction.
-     */
-    private static boolean isNextTransaction(long zxid, long before) {
-        return zxid == before + 1 && Zxid.counter(before) != 0 && Zxid.counter(zxid) != 0;
+        messages.add(next);
+        // Charge at least one kilobyte per packet, so that the number of small packets is limited too.
+        kilobytes = Math.min(kilobytes + 1 + LinkOutput.bytes(next) / 1024, kilobytesMax);
     }
 
     List<QuorumMessage> messages() {

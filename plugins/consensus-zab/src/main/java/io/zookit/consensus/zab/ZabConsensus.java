@@ -66,8 +66,8 @@ final class ZabConsensus implements EnsembleConsensus {
                 new ConnectionFailures(context.clock()::monotonicNanos));
         this.elections = new ElectionLinks(
                 settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), new ElectionEvents());
-        this.quorum =
-                new QuorumLinks(settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), new QuorumEvents());
+        this.quorum = new QuorumLinks(
+                settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), new QuorumEvents());
         MemberParts parts = new MemberParts(
                 new PeerLinks(elections, quorum),
                 loop::submit,

@@ -38,7 +38,8 @@ class ReconfigurationTest {
         return ensemble("participant", "participant", "participant").startAll();
     }
 
-    private static MembershipAnswer requestChange(TestEnsemble ensemble, @Nullable String joining, @Nullable String leaving) {
+    private static MembershipAnswer requestChange(
+            TestEnsemble ensemble, @Nullable String joining, @Nullable String leaving) {
         return ensemble.server(ensemble.leader()).reconfigure(new MembershipRequest(joining, leaving, null, -1));
     }
 
