@@ -206,7 +206,8 @@ class StateCommandsTest {
 
     @Test
     void status401HasAChallenge() {
-        assertTrue(send("GET", "snapshot", null, Map.of(), new byte[0]).headers().containsKey("WWW-Authenticate"));
+        assertTrue(
+                send("GET", "snapshot", null, Map.of(), new byte[0]).headers().containsKey("WWW-Authenticate"));
     }
 
     private HttpAnswer shed(String authorization, String body) {

@@ -109,7 +109,8 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         return sendRequest(lastXid, operation, body, budget);
     }
 
-    private synchronized CompletableFuture<Answer> sendRequest(int xid, OpCode operation, byte[] body, AtomicLong budget) {
+    private synchronized CompletableFuture<Answer> sendRequest(
+            int xid, OpCode operation, byte[] body, AtomicLong budget) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         Connection connection = server;
         if (end != null || connection == null) {

@@ -79,7 +79,8 @@ final class Watches {
         byKind.forEach((kind, watchers) -> {
             Set<Consumer<WatchEvent>> removed = kind.isOf(type) ? watchers.remove(path) : null;
             if (removed != null) {
-                removedByType.computeIfAbsent(kind.removal, absent -> new LinkedHashSet<>())
+                removedByType
+                        .computeIfAbsent(kind.removal, absent -> new LinkedHashSet<>())
                         .addAll(removed);
             }
         });

@@ -61,7 +61,8 @@ class ChangeStreamHistoryTest {
 
     private static void history(TinyTree server, Random random, List<WatchEvent> delivered) {
         server.create("/a");
-        ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new RecordingListener(delivered), server);
+        ChangeStream stream =
+                new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new RecordingListener(delivered), server);
         stream.served();
         for (int step = 0; step < 60; step++) {
             int dice = random.nextInt(20);

@@ -172,7 +172,8 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     private void begin(CommandClient connection, FourLetterCommand command, MachineFacts found) {
         ServerFacts serverFacts = Objects.requireNonNull(facts, "facts");
         boolean serves = serverFacts.serves() || serverFacts.readsOnly();
-        Stream<String> text = serves || !command.needsLeader() ? command.answer(serverFacts, found) : Stream.of(NOT_SERVING);
+        Stream<String> text =
+                serves || !command.needsLeader() ? command.answer(serverFacts, found) : Stream.of(NOT_SERVING);
         Response answer = new Response(connection, text.iterator(), clock.monotonicMillis());
         answer.send();
         if (!answer.pieces.hasNext() && answer.unreadBytes <= SHORT_BYTES_MAX) {

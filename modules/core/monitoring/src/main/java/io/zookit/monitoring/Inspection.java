@@ -87,7 +87,8 @@ public final class Inspection {
      */
     public List<Metric> metrics() {
         MachineFacts found = MachineFacts.of(machine.openFiles(), machine.openFilesMax(), machine.plugins());
-        Measurements measurements = callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, found.with(ensembleFacts)));
+        Measurements measurements =
+                callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, found.with(ensembleFacts)));
         return metrics.samples(measurements, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
     }
 

@@ -42,7 +42,8 @@ final class ServerCallbackHandler implements CallbackHandler {
             if (callback instanceof PasswordCallback password) {
                 // A random password makes an unknown user fail at the same step and with the same message as a wrong
                 // password.
-                String known = users.getOrDefault(requestedUser, UUID.randomUUID().toString());
+                String known =
+                        users.getOrDefault(requestedUser, UUID.randomUUID().toString());
                 password.setPassword(known.toCharArray());
             }
         }

@@ -189,7 +189,9 @@ class SnapshotStreamTest {
         };
         SnapshotInput in = new SnapshotInput(
                 new SequenceInputStream(new ByteArrayInputStream(start.array(), 0, start.position()), zeros), 1 << 20);
-        assertThrows(SnapshotFormatException.class, new SnapshotReader(in, SnapshotReader.UNNAMED, new RecordingSink())::read);
+        assertThrows(
+                SnapshotFormatException.class,
+                new SnapshotReader(in, SnapshotReader.UNNAMED, new RecordingSink())::read);
         assertTrue(in.offset() < 1 << 20, () -> "offset " + in.offset());
     }
 

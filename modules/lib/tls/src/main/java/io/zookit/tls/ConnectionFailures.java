@@ -86,7 +86,8 @@ public final class ConnectionFailures {
             LOG.debug("{}: {}", what, reason);
             return false;
         }
-        String more = suppressed == 0 ? "" : " (" + suppressed + " more connection failures since the previous warning)";
+        String more =
+                suppressed == 0 ? "" : " (" + suppressed + " more connection failures since the previous warning)";
         LOG.warn("{}: {}{}", what, reason, more);
         if (loggedReasons.isEmpty()) {
             firstNanos = now;

@@ -190,7 +190,8 @@ class KeyFormsTest {
         String key = server.getPrivateKeyPEM();
         String broken = file("broken.pem", key, begin + "AA==AAAA" + end);
         String message = refusal("keyStore.location", broken);
-        assertTrue(message.contains("a certificate in " + broken + " is corrupt or not supported (no base64: "), message);
+        assertTrue(
+                message.contains("a certificate in " + broken + " is corrupt or not supported (no base64: "), message);
         String open = file("open.pem", key, begin + "AA==\n" + begin + "AAAA" + end);
         assertEquals(
                 "ssl.keyStore.location: a certificate in " + open
@@ -228,7 +229,8 @@ class KeyFormsTest {
         }
         String begun = file("begun.pem", authority.getCertificatePEM(), withoutFirst);
         String message = refusal("keyStore.location", keys, "trustStore.location", begun);
-        assertTrue(message.contains(begun + " is corrupt or not supported (its line " + first + " is missing)"), message);
+        assertTrue(
+                message.contains(begun + " is corrupt or not supported (its line " + first + " is missing)"), message);
         String chain = file("chain.pem", server.getPrivateKeyPEM(), server.getCertificatePEM(), withoutLast);
         assertTrue(refusal("keyStore.location", chain)
                 .contains("a certificate in " + chain + " is corrupt or not supported"));
@@ -245,7 +247,8 @@ class KeyFormsTest {
         String keys = file("cut.pem", server.getCertificatePathPEM(), key);
         String message = refusal("keyStore.location", keys);
         assertTrue(
-                message.contains("the private key of " + keys + " is corrupt (its line -----END PRIVATE KEY-----"), message);
+                message.contains("the private key of " + keys + " is corrupt (its line -----END PRIVATE KEY-----"),
+                message);
     }
 
     /** As {@code openssl x509 -trustout} writes it: the certificate, and after it what it is trusted for. */

@@ -61,7 +61,9 @@ enum Deviation {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
             Seen our = last(ours);
-            return (isRequest(step, OpCode.SET_WATCHES) || isRequest(step, OpCode.SET_WATCHES2) || isRequest(step, OpCode.ADD_WATCH))
+            return (isRequest(step, OpCode.SET_WATCHES)
+                            || isRequest(step, OpCode.SET_WATCHES2)
+                            || isRequest(step, OpCode.ADD_WATCH))
                     && our.error() == MARSHALLING_ERROR
                     && (last(theirs).error() == MARSHALLING_ERROR || mayHaveNull(step))
                     && last(theirs).isReply()

@@ -233,7 +233,8 @@ final class FollowingClient {
             // The path is not traced: a session's ephemerals are deleted in an unspecified order, which after a restart
             // is the hash order of the snapshot.
             world.trace(NUMBER, "is told", change.type().name().hashCode(), change.zxid());
-            check(() -> checker.received(new ChangesChecker.Change(change.type().name(), change.path(), change.zxid())));
+            check(() ->
+                    checker.received(new ChangesChecker.Change(change.type().name(), change.path(), change.zxid())));
         }
 
         @Override

@@ -31,7 +31,10 @@ final class Operator {
 
     void start() {
         if (world.options.faults().contains(Fault.RECONFIG)) {
-            world.again(() -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX), () -> stopped, this::requestReconfiguration);
+            world.again(
+                    () -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX),
+                    () -> stopped,
+                    this::requestReconfiguration);
         }
     }
 

@@ -67,7 +67,8 @@ final class SimulatedClient {
      * @param floor the newest zxid that any client had received when the operation began
      * @param latest whether it is a read that must see the latest state
      */
-    private record PendingRequest(int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
+    private record PendingRequest(
+            int xid, ClientOperation operation, long sentMicros, long begin, long floor, boolean latest) {}
 
     SimulatedClient(World world, int number, ClientLedger ledger) {
         this.world = world;

@@ -71,7 +71,8 @@ final class StalledReaders {
         connection.send(true, new ClientFrame.Request(xid, new ClientOperation.Create(PATH, VALUE, false, false)));
         while (xid <= READ_REQUESTS) {
             connection.send(
-                    true, new ClientFrame.Request(++xid, new ClientOperation.ReadAll(Collections.nCopies(PARTS, PATH))));
+                    true,
+                    new ClientFrame.Request(++xid, new ClientOperation.ReadAll(Collections.nCopies(PARTS, PATH))));
         }
     }
 

@@ -58,7 +58,9 @@ final class AuthSamples {
         for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
             int at = random.nextInt(changed.length() + 1);
             int removed = Math.min(changed.length() - at, random.nextInt(2));
-            String inserted = random.nextBoolean() ? "" : "" + SPECIAL_CHARACTERS.charAt(random.nextInt(SPECIAL_CHARACTERS.length()));
+            String inserted = random.nextBoolean()
+                    ? ""
+                    : "" + SPECIAL_CHARACTERS.charAt(random.nextInt(SPECIAL_CHARACTERS.length()));
             changed.replace(at, at + removed, inserted);
         }
         return changed.toString();

@@ -88,7 +88,8 @@ public abstract class MetricsExporterContract {
     private void assertExported(MetricsExporter exporter, List<String> words) throws Exception {
         StringBuilder output = new StringBuilder();
         for (int i = 0; i < EXPORTS_MAX; i++) {
-            output.append(Objects.requireNonNull(exported(exporter), "exported")).append('\n');
+            output.append(Objects.requireNonNull(exported(exporter), "exported"))
+                    .append('\n');
             if (words.stream().allMatch(word -> output.indexOf(word) >= 0)) {
                 return;
             }

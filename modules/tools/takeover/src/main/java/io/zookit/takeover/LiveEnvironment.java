@@ -68,7 +68,8 @@ final class LiveEnvironment implements Environment {
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
             if (answer.contains(REFUSED) && refusing.add(address)) {
-                print("note: " + address + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
+                print("note: " + address
+                        + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
             return MemberStatus.parse(answer);
@@ -109,7 +110,9 @@ final class LiveEnvironment implements Environment {
         if (command == null) {
             throw new IllegalStateException("no command is configured to " + action + " " + kind);
         }
-        return action == Action.DERIVED_CHECK ? runDerivedCheck(command, address) : run(command, address, Redirect.INHERIT);
+        return action == Action.DERIVED_CHECK
+                ? runDerivedCheck(command, address)
+                : run(command, address, Redirect.INHERIT);
     }
 
     /** Runs a generated check, and returns its exit code if that is conclusive. */

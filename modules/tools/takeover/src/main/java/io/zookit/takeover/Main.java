@@ -76,8 +76,8 @@ public final class Main {
         checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
         boolean interactive = !parsed.hasMatchedOption("--yes");
         long timeoutMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", TIMEOUT_SECONDS));
-        Environment environment =
-                new LiveEnvironment(commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
+        Environment environment = new LiveEnvironment(
+                commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
         Takeover takeover = new Takeover(addresses, environment, timeoutMillis);
         ServerKind target = parsed.hasMatchedOption("--back") ? ServerKind.APACHE : ServerKind.ZOOKIT;
         boolean canExchange = exchangeCommands == COMMANDS.size();

@@ -65,9 +65,12 @@ final class Takeover {
             memberships.put(address, now.report(address).isPresent() ? environment.members(address) : Optional.empty());
         }
         // An unlisted member would be left out of both the quorum calculation and the migration.
-        Optional<String> reason = Membership.flaw(memberships).or(now::reasonToWait).or(() -> now.toBecome(target).stream()
-                .flatMap(address -> reasonToKeep(address, memberships.getOrDefault(address, Optional.empty())).stream())
-                .findFirst());
+        Optional<String> reason = Membership.flaw(memberships)
+                .or(now::reasonToWait)
+                .or(() -> now.toBecome(target).stream()
+                        .flatMap(address ->
+                                reasonToKeep(address, memberships.getOrDefault(address, Optional.empty())).stream())
+                        .findFirst());
         if (reason.isPresent()) {
             environment.print("Cannot migrate now: " + reason.get() + ".");
             return false;
@@ -98,8 +101,9 @@ final class Takeover {
             environment.print("Checking the configuration of " + address + ".");
             int code = environment.run(check, ServerKind.ZOOKIT, address);
             if (check == Action.DERIVED_CHECK && code == Environment.NO_VERDICT) {
-                environment.print("Warning: the configuration of " + address + " was not checked, because check-config could not"
-                        + " be run there. Supply a command that runs it with --check-zookit.");
+                environment.print(
+                        "Warning: the configuration of " + address + " was not checked, because check-config could not"
+                                + " be run there. Supply a command that runs it with --check-zookit.");
             } else if (code != 0) {
                 failed.add(address + " (exit code " + code + ")");
             }
@@ -120,7 +124,8 @@ final class Takeover {
      * such reason is known.
      */
     private static Optional<String> reasonToKeep(MemberAddress address, Optional<Membership> membership) {
-        return membership.filter(members -> !members.canSpareSelf())
+        return membership
+                .filter(members -> !members.canSpareSelf())
                 .map(members -> "without " + address + " the others have no quorum" + BY_GROUPS
                         + ". First change the groups and weights so that any one member can be stopped");
     }
@@ -142,7 +147,8 @@ final class Takeover {
                             + " is not serving, possibly because an earlier migration was interrupted.\nend: exit; zookit: start"
                             + " Zookit on that member; apache: start Apache ZooKeeper on that member",
                     List.of(END, ZOOKIT, APACHE));
-            if (answer.equals(END) || !restore(address, answer.equals(ZOOKIT) ? ServerKind.ZOOKIT : ServerKind.APACHE)) {
+            if (answer.equals(END)
+                    || !restore(address, answer.equals(ZOOKIT) ? ServerKind.ZOOKIT : ServerKind.APACHE)) {
                 return false;
             }
             started = true;
@@ -168,7 +174,8 @@ final class Takeover {
                 next = left.get(0);
                 exchange(next, target, now);
                 if (!clientsAreBack(now.connections())) {
-                    String answer = environment.choose("end: exit; on: continue; " + back(target), List.of(END, ON, BACK));
+                    String answer =
+                            environment.choose("end: exit; on: continue; " + back(target), List.of(END, ON, BACK));
                     if (!answer.equals(ON)) {
                         return answer.equals(BACK) && hasTurnedRoundTwice(target);
                     }
@@ -178,7 +185,8 @@ final class Takeover {
                 if (next != null && !restore(next, target.other())) {
                     return false;
                 }
-                String answer = environment.choose("end: exit; again: retry; " + back(target), List.of(END, AGAIN, BACK));
+                String answer =
+                        environment.choose("end: exit; again: retry; " + back(target), List.of(END, AGAIN, BACK));
                 if (!answer.equals(AGAIN)) {
                     return answer.equals(BACK) && hasTurnedRoundTwice(target);
                 }
@@ -260,7 +268,8 @@ final class Takeover {
         long newest = now.newestZxid();
         return await(
                 "all members have the same data",
-                each -> each.reasonToWait().isEmpty() && addresses.stream().allMatch(address -> each.has(address, newest)));
+                each -> each.reasonToWait().isEmpty()
+                        && addresses.stream().allMatch(address -> each.has(address, newest)));
     }
 
     private Ensemble await(String what, Predicate<Ensemble> holds) throws StepException {

@@ -75,7 +75,8 @@ final class FakeEnvironment implements Environment {
     @Override
     public Optional<MemberStatus> status(MemberAddress address) {
         return Optional.ofNullable(refusing.contains(address) ? null : running.get(address))
-                .map(kind -> new MemberStatus(kind, "3.9.5", mode(address), 0x100000007L, clients / running.size() + 1));
+                .map(kind ->
+                        new MemberStatus(kind, "3.9.5", mode(address), 0x100000007L, clients / running.size() + 1));
     }
 
     @Override
@@ -88,7 +89,8 @@ final class FakeEnvironment implements Environment {
         }
         return silent.contains(address)
                 ? Optional.empty()
-                : Optional.of(Membership.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0"));
+                : Optional.of(
+                        Membership.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0"));
     }
 
     @Override

@@ -126,7 +126,8 @@ class TakeoverTest {
         environment.others.add(MemberAddress.parse("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("Add the client address of server.4=d:2888:3888:participant."), printed());
-        assertFalse(new Takeover(environment.addresses().subList(0, 2), environment, TIMEOUT_MILLIS).plan(ServerKind.ZOOKIT));
+        assertFalse(new Takeover(environment.addresses().subList(0, 2), environment, TIMEOUT_MILLIS)
+                .plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("server.3=c:2888:3888:participant and of server.4=d"), printed());
     }
 
@@ -175,9 +176,12 @@ class TakeoverTest {
         environment.broken.add(MemberAddress.parse("c"));
         environment.answering("again", "back");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        environment.addresses()
+        environment
+                .addresses()
                 .forEach(address -> assertEquals(
-                        ServerKind.APACHE, environment.status(address).orElseThrow().kind(), address.toString()));
+                        ServerKind.APACHE,
+                        environment.status(address).orElseThrow().kind(),
+                        address.toString()));
     }
 
     @Test

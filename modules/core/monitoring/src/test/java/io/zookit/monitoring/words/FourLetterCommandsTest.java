@@ -88,13 +88,15 @@ class FourLetterCommandsTest {
         FourLetterCommands commands = new FourLetterCommands(Set.of("*"));
         FourLetterCommand get = commands.word(code("gtmk"));
         FourLetterCommand set = commands.word(code("stmk"));
-        assertEquals(List.of("306"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
+        assertEquals(
+                List.of("306"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(8, set.parameterBytes());
         ByteBuffer wanted = ByteBuffer.allocate(8).putLong(0, 4242);
         assertEquals(
                 List.of("4242"),
                 set.with(wanted).answer(facts, MachineFacts.NOT_COLLECTED).toList());
-        assertEquals(List.of("4242"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
+        assertEquals(
+                List.of("4242"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(
                 0, new FourLetterCommands(Set.of()).word(code("stmk")).parameterBytes(), "a refusal waits for nothing");
     }

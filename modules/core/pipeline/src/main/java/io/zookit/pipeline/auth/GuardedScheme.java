@@ -37,7 +37,8 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public List<String> initialIdentities(PeerFacts peer) {
-        return callGuarded("initialIdentities", () -> List.copyOf(scheme.initialIdentities(peer)), List.of(), "no identity");
+        return callGuarded(
+                "initialIdentities", () -> List.copyOf(scheme.initialIdentities(peer)), List.of(), "no identity");
     }
 
     /** Delegates without a guard. The exchange runs in the AUTHENTICATE stage, which denies the client on failure. */
@@ -64,12 +65,14 @@ public final class GuardedScheme implements AuthScheme {
 
     @Override
     public boolean expandsAuth() {
-        return callGuarded("expandsAuth", scheme::expandsAuth, false, "the auth ACL scheme does not expand to its identities");
+        return callGuarded(
+                "expandsAuth", scheme::expandsAuth, false, "the auth ACL scheme does not expand to its identities");
     }
 
     @Override
     public String userName(String identity) {
-        return callGuarded("userName", () -> Objects.requireNonNull(scheme.userName(identity), "name"), "", "no name is shown");
+        return callGuarded(
+                "userName", () -> Objects.requireNonNull(scheme.userName(identity), "name"), "", "no name is shown");
     }
 
     private <T> T callGuarded(String method, Supplier<T> call, T none, String consequence) {

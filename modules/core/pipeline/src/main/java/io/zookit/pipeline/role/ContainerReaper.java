@@ -109,7 +109,9 @@ public final class ContainerReaper implements TimedTask {
      */
     private void scan() {
         long wallMillis = clock.wallMillis();
-        for (int scanned = 0; scanned < SCANNED_PER_CYCLE && isScanning() && candidates.size() < CANDIDATES_MAX; scanned++) {
+        for (int scanned = 0;
+                scanned < SCANNED_PER_CYCLE && isScanning() && candidates.size() < CANDIDATES_MAX;
+                scanned++) {
             if (containersLeft > 0) {
                 containersLeft--;
                 consider(state.tree().containers(), containersLeft, wallMillis);

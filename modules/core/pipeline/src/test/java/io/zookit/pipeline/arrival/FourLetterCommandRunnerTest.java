@@ -27,8 +27,8 @@ class FourLetterCommandRunnerTest {
     private static final int MINUTE_MILLIS = 60_000;
 
     private final ManualClock clock = new ManualClock(0);
-    private final FourLetterCommandRunner commandRunner =
-            new FourLetterCommandRunner(Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, Thread::new);
+    private final FourLetterCommandRunner commandRunner = new FourLetterCommandRunner(
+            Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, Thread::new);
     private final SilentConnection reader = new SilentConnection();
     private final ClientConnection connection =
             new ClientConnection(1, reader, new ReplyStage(new Statistics(), Long.MAX_VALUE), List.of(), 0);

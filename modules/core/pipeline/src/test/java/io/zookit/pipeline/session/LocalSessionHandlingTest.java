@@ -175,7 +175,8 @@ class LocalSessionHandlingTest {
         Client client = fixture.open();
         fixture.write(client, OpCode.CREATE, create("/a", true));
         assertEquals(
-                List.of("propose CreateSession" + of(client), "propose Create" + of(client)), fixture.consensus.drainCalls());
+                List.of("propose CreateSession" + of(client), "propose Create" + of(client)),
+                fixture.consensus.drainCalls());
         assertTrue(fixture.leader.isOpening(client.sessionId()));
         fixture.commit();
         assertFalse(fixture.leader.isOpening(client.sessionId()));

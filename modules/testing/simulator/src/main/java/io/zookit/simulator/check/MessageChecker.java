@@ -87,7 +87,10 @@ final class MessageChecker implements Checker {
             conversation.proposed = proposal.zxid();
         } else if (message instanceof QuorumMessage.Ack ack) {
             boolean ofEpoch = Zxid.counter(ack.zxid()) == 0;
-            require(ofEpoch ? conversation.newLeader : conversation.upToDate && ack.zxid() <= conversation.proposed, server, message);
+            require(
+                    ofEpoch ? conversation.newLeader : conversation.upToDate && ack.zxid() <= conversation.proposed,
+                    server,
+                    message);
         } else {
             handshake(server, conversation, message);
         }

@@ -260,14 +260,18 @@ final class SmallServer implements ZabEffects {
     @Override
     public void saveEpochs(long acceptedEpoch, long currentEpoch) {
         Epochs saved = new Epochs(acceptedEpoch, currentEpoch);
-        submitDiskWork("epochs " + acceptedEpoch + " " + currentEpoch, false, () -> disk.epochs(saved), () -> node().epochsSaved(
-                        acceptedEpoch, currentEpoch));
+        submitDiskWork(
+                "epochs " + acceptedEpoch + " " + currentEpoch,
+                false,
+                () -> disk.epochs(saved),
+                () -> node().epochsSaved(acceptedEpoch, currentEpoch));
     }
 
     @Override
     public void saveUnsynced(Unsynced unsynced) {
         require(unsynced != Unsynced.YES, "I23", "has lost nothing, and is to note that it has");
-        submitDiskWork("unsynced " + unsynced, false, () -> disk.unsynced(unsynced), () -> node().unsyncedSaved(unsynced));
+        submitDiskWork(
+                "unsynced " + unsynced, false, () -> disk.unsynced(unsynced), () -> node().unsyncedSaved(unsynced));
     }
 
     @Override

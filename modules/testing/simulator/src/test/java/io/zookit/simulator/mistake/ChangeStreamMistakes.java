@@ -9,7 +9,8 @@ final class ChangeStreamMistakes {
             Mutant.STREAM_AHEAD_OF_ITS_SERVER_GOES_LIVE,
             List.of(new Edit("client", "ChangeStream", "onResponse(requests.sync(path), this::synced);", "live();")),
             Mutant.STREAM_TAKES_LAG_FOR_ANOTHER_HISTORY,
-            List.of(new Edit("client", "ChangeStream", "onResponse(requests.sync(path), this::synced);", "startOver();")),
+            List.of(new Edit(
+                    "client", "ChangeStream", "onResponse(requests.sync(path), this::synced);", "startOver();")),
             Mutant.CHANGES_REPLAYED_AFTER_A_SKIPPED_ZXID,
             List.of(new Edit("tree", "RecentChanges", "gaps.addLast(new Gap(lastZxid, zxid));", "")));
 
