@@ -216,6 +216,9 @@ build_java_command() {
     "-XX:InlineSmallCode=1000"
     "-XX:FreqInlineSize=100"
     "-XX:MaxInlineLevel=9"
+    # Startup runs many short loops that are never needed again. Optimizing them would compete with the startup for the CPU.
+    "-XX:Tier4MinInvocationThreshold=5000"
+    "-XX:Tier4BackEdgeThreshold=400000"
     # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
     "-XX:MaxHeapFreeRatio=100"
     "-XX:+HeapDumpOnOutOfMemoryError"
