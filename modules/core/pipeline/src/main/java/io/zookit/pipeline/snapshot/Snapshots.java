@@ -184,12 +184,14 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /**
-     * Requests a snapshot as soon as possible, for a learner or an operator.
+     * Requests a snapshot as soon as possible, for a learner or an operator. A snapshot whose traversal is in progress
+     * fulfills the request if it is recent enough.
      *
      * @param atLeastZxid the zxid that must be applied before the snapshot starts
      */
     public void request(long atLeastZxid) {
-        wantedZxid = atLeastZxid;
+        boolean isQueued = walk != null && wantedZxid != NOT_WANTED;
+        wantedZxid = isQueued ? Math.max(wantedZxid, atLeastZxid) : atLeastZxid;
     }
 
     /**
@@ -393,7 +395,7 @@ public final class Snapshots implements AutoCloseable {
     private void slice(SnapshotWalk walking, SnapshotWriteJob current, long beganNanos) {
         while (pendingChunks.isEmpty()) {
             if (walking.step(STEP_NODES)) {
-                finish(current);
+                finish(walking, current);
                 return;
             }
             handOver(current);
@@ -408,7 +410,11 @@ public final class Snapshots implements AutoCloseable {
         // chunk.
     }
 
-    private void finish(SnapshotWriteJob current) {
+    private void finish(SnapshotWalk walking, SnapshotWriteJob current) {
+        if (walking.zxid() >= wantedZxid) {
+            // A learner that times out while it waits for this snapshot reconnects and requests it again.
+            wantedZxid = NOT_WANTED;
+        }
         walk = null;
         queueChunk();
         SnapshotChunk last;

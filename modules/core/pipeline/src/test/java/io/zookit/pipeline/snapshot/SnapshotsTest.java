@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the snapshot scheduler under sustained writes, in one thread and with a simulated clock. */
 class SnapshotsTest {
@@ -93,6 +95,23 @@ class SnapshotsTest {
         write(scheduler(policy, 10), SET, 1_000_000, 1, 1_000);
 
         assertTrue(longestReplay <= 102, longestReplay + " transactions");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2"})
+    void aRequestDuringASnapshotCausesAnotherOnlyIfItNeedsALaterZxid(long requestedZxid, int expectedSnapshots) {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), 10_000);
+        snapshots.request(1);
+        write(snapshots, SET, RECORD_BYTES, 1, 2);
+        assertEquals(0, completed);
+
+        snapshots.request(requestedZxid);
+        snapshots.request(0);
+        write(snapshots, SET, RECORD_BYTES, 0, 1_000);
+
+        assertTrue(snapshots.isIdle());
+        assertEquals(expectedSnapshots, completed);
+        assertEquals(requestedZxid, snapshotZxid);
     }
 
     private void assertWithinBudget(int changes, int recordBytes) {
