@@ -10,13 +10,11 @@ import java.util.Objects;
 
 /** Measures each row of the summary table on each server, in interleaved rounds. */
 final class SummaryTrial {
-    private static final Duration STANDALONE_WARM_UP = Duration.ofSeconds(4);
-    private static final Duration ENSEMBLE_WARM_UP = Duration.ofSeconds(8);
+    private static final Duration STANDALONE_WARM_UP = Duration.ofSeconds(16);
+    private static final Duration ENSEMBLE_WARM_UP = Duration.ofSeconds(24);
 
     /** The write load that new servers run first. It triggers JIT compilation of the code that every row uses. */
     private static final SummaryRow FIRST_LOAD = SummaryRow.parseAll("set-100").get(0);
-
-    private static final int FIRST_WARM_UP_FACTOR = 2;
 
     /**
      * The factor by which the measurement window is longer for newly started (cold) servers, which speed up during the
@@ -61,7 +59,7 @@ final class SummaryTrial {
         try (AlternatingServers<ServerGroup> groups = AlternatingServers.start(
                 options.servers(), command -> ServerGroup.start(command, options.directory(), members))) {
             if (options.warmUp() == null) {
-                warmUp(groups, FIRST_LOAD, limit.multipliedBy(FIRST_WARM_UP_FACTOR));
+                warmUp(groups, FIRST_LOAD, limit);
             }
             for (SummaryRow row : rows(SummaryRow.Kind.WARM)) {
                 if (row.members() != members) {
