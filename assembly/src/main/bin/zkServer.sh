@@ -216,10 +216,8 @@ build_java_command() {
     "-XX:InlineSmallCode=1000"
     "-XX:FreqInlineSize=100"
     "-XX:MaxInlineLevel=9"
-    # Most code that is hot during startup is never needed again, and optimizing it would compete with the startup for the CPU. Much
-    # higher thresholds would keep a lightly loaded server in slow profiling code for minutes.
-    "-XX:Tier4InvocationThreshold=15000"
-    "-XX:Tier4MinInvocationThreshold=15000"
+    # Startup runs many short loops that are never needed again. Optimizing them would compete with the startup for the CPU.
+    "-XX:Tier4MinInvocationThreshold=5000"
     "-XX:Tier4BackEdgeThreshold=400000"
     # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
     "-XX:MaxHeapFreeRatio=100"
