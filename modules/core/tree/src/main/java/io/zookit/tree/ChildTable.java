@@ -95,8 +95,8 @@ final class ChildTable {
     }
 
     /**
-     * Adds the children at the indexes {@code from} (inclusive) to {@code to}. The hashes and the name lengths are passed in so that the znodes need not be read, which
-     * would cause a CPU cache miss for each znode.
+     * Adds the children at the indexes {@code from} (inclusive) to {@code to} (exclusive). The hashes and the name
+     * lengths are passed in so that the znodes need not be read, which would cause a CPU cache miss for each znode.
      *
      * @param hashes the hashes of their names
      * @param totalNameBytes the amount by which {@link #nameBytes} grows
