@@ -223,7 +223,7 @@ class OwnClientIT {
             Set<String> received = new TreeSet<>();
             while (received.size() < changed.size()) {
                 WatchEvent event = events.poll(60, TimeUnit.SECONDS);
-                assertNotNull(event, () -> received.size() + " of " + changed.size() + " changes were told");
+                assertNotNull(event, () -> received.size() + " of " + changed.size() + " changes arrived");
                 assertEquals(Type.DATA_CHANGED, event.type());
                 received.add("1" + event.path());
             }

@@ -54,7 +54,7 @@ class ChangeStreamHistoryTest {
                 history(server, random, delivered);
                 assertEquals(server.facts(), played(delivered));
             } catch (AssertionError wrong) {
-                throw new AssertionError("seed " + seed + ", told " + delivered, wrong);
+                throw new AssertionError("seed " + seed + ", received " + delivered, wrong);
             }
         }
     }

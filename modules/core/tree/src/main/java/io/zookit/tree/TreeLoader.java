@@ -88,7 +88,7 @@ public final class TreeLoader {
             if (znodes.root() != null) {
                 throw broken(path, node, "is there twice");
             }
-            znodes.add(null, path, node, null);
+            znodes.add(null, path, loaded.nameHash, node, null);
             return;
         }
         Znode above = parentOf(path, loaded.nameStart - 1);
@@ -101,7 +101,7 @@ public final class TreeLoader {
             znodes.addUnlinked(path, node, null);
             defer(above, node, loaded.nameHash);
         } else if (znodes.child(above, path, loaded.nameStart, path.length()) == null) {
-            znodes.add(above, path, node, null);
+            znodes.add(above, path, loaded.nameHash, node, null);
         } else {
             throw broken(path, node, "is there twice");
         }

@@ -258,18 +258,19 @@ final class ZnodeStore {
             @Nullable ProposedChange predicted) {
         boolean digested = digestEnabled && NodeDigest.counts(path);
         boolean ephemeral = owners.isSession(stat.ephemeralOwner());
-        Znode node = new Znode(stat, path, path.lastIndexOf('/') + 1, data, ephemeral, digested, acls.use(acl));
-        add(parent, path, node, predicted);
+        int nameStart = path.lastIndexOf('/') + 1;
+        Znode node = new Znode(stat, path, nameStart, data, ephemeral, digested, acls.use(acl));
+        add(parent, path, names.of(path, nameStart, path.length()), node, predicted);
         return node;
     }
 
     /** Adds a new znode whose ACL is already in the {@link AclTable}. */
-    void add(@Nullable Znode parent, String path, Znode node, @Nullable ProposedChange predicted) {
+    void add(@Nullable Znode parent, String path, int nameHash, Znode node, @Nullable ProposedChange predicted) {
         addUnlinked(path, node, predicted);
         if (parent == null) {
             root = node;
         } else {
-            parent.addChild(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), usage);
+            parent.addChild(node, nameHash, usage);
         }
         changeCount++;
         if (!quotas.isEmpty()) {
