@@ -42,6 +42,7 @@ class ConsoleIT {
     private static Client client;
     private static Chromium browser;
     private static String console;
+    private static List<String> fixture;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
@@ -59,6 +60,7 @@ class ConsoleIT {
         console = "http://localhost:" + port + "/console";
         client = Client.connect(server);
         fill(client.zk());
+        fixture = pathsBelow("/");
         browser = Chromium.start(program.get(), Files.createDirectory(directory.resolve("browser")));
     }
 
@@ -101,6 +103,29 @@ class ConsoleIT {
         zk.create(path, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
+    /** Lists the descendants of a znode, children before their parents. Skips the jobs, which no test changes. */
+    private static List<String> pathsBelow(String parent) throws Exception {
+        List<String> paths = new ArrayList<>();
+        for (String name : client.zk().getChildren(parent, false)) {
+            String path = (parent.equals("/") ? "/" : parent + "/") + name;
+            if (!path.equals("/jobs")) {
+                paths.addAll(pathsBelow(path));
+            }
+            paths.add(path);
+        }
+        return paths;
+    }
+
+    /** The tests share one server, and some search or count all znodes, so each test must start with the same tree. */
+    @AfterEach
+    void deleteCreatedZnodes() throws Exception {
+        client.zk()
+                .multi(pathsBelow("/").stream()
+                        .filter(path -> !fixture.contains(path))
+                        .map(path -> Op.delete(path, -1))
+                        .toList());
+    }
+
     @AfterAll
     static void stop() {
         for (AutoCloseable each : new AutoCloseable[] {browser, client, server}) {
@@ -119,9 +144,9 @@ class ConsoleIT {
         browser.setViewport(1100, 640, false);
     }
 
-    /** The browser says when the page breaks its own rules, and when a script has failed. */
+    /** Fails on content security policy violations and script errors. */
     @AfterEach
-    void nothingWasRefused() {
+    void assertNoBrowserErrors() {
         List<String> complaints = new ArrayList<>(browser.complaints());
         // Tests provoke conflicts and missing znodes, and a logout interrupts a running poll.
         complaints.removeIf(each -> each.matches("(?s).*status of (404|409|503).*") && each.contains("/console/api/"));
@@ -317,7 +342,6 @@ class ConsoleIT {
         browser.click("#znode button", "Save");
         browser.until("document.querySelector('#znode pre')?.textContent.endsWith('to')");
         assertArrayEquals("\ufeffone\r\nto".getBytes(StandardCharsets.UTF_8), zk.getData("/config/lines", false, null));
-        zk.delete("/config/lines", -1);
         logOut();
     }
 
@@ -365,7 +389,7 @@ class ConsoleIT {
         browser.until(CHOSEN + " === 'since'");
         browser.value("history.back()");
         browser.until(CHOSEN + " === 'draft' && document.querySelector('#znode pre').textContent === '{}'");
-        client.zk().delete("/shop/orders/draft", 0);
+        assertEquals(0, client.zk().exists("/shop/orders/draft", false).getVersion());
         logOut();
     }
 
@@ -480,11 +504,6 @@ class ConsoleIT {
             assertEquals(0, cli.exitCode(), cli::text);
         }
         assertEquals(-1, Files.mismatch(exported, copy));
-
-        // Other tests count the znodes.
-        zk.multi(zk.getChildren("/moved", false).stream()
-                .map(name -> Op.delete("/moved/" + name, -1))
-                .toList());
         logOut();
     }
 
