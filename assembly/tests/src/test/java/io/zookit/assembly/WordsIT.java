@@ -3,6 +3,7 @@ package io.zookit.assembly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,18 +110,24 @@ class WordsIT {
     }
 
     @Test
-    void theNumbersOfMonitoringHaveTheNamesTheFormsAndTheOrderThatToolsKnow() throws IOException {
+    void mntrHasApachesNamesFormatsAndOrder() throws IOException {
         Map<String, String> apache = metrics(queryApache("mntr"));
         Map<String, String> zookit = metrics(queryZookit("mntr"));
         List<String> common = new ArrayList<>(apache.keySet());
         common.retainAll(zookit.keySet());
         List<String> names = List.copyOf(zookit.keySet());
-        assertEquals(common, names.subList(0, common.size()));
+        assertEquals(Set.copyOf(common), Set.copyOf(names.subList(0, common.size())));
+        assertEquals(withoutNamespaces(common), withoutNamespaces(names.subList(0, common.size())));
         common.forEach(name -> assertEquals(apache.get(name), zookit.get(name), name));
         assertTrue(common.size() > 480, () -> "only " + common.size());
         List<String> own = names.subList(common.size(), names.size());
         assertTrue(own.contains("zk_low_space_writes_rejected"), own::toString);
         assertTrue(own.contains("zk_zxids_left_in_epoch"), own::toString);
+    }
+
+    /** Apache lists the metrics of the namespaces in the order of a hash table. */
+    private static List<String> withoutNamespaces(List<String> names) {
+        return names.stream().filter(name -> !name.endsWith("_per_namespace")).toList();
     }
 
     /** The name of each line, and the form of its value. */
@@ -156,6 +163,9 @@ class WordsIT {
 
     @Test
     void aResetSetsTheCountersToZero() throws IOException {
+        // The other tests compare the two servers, so both must receive the same commands.
+        queryApache("srst");
+        queryApache("crst");
         queryZookit("srst");
         Matcher srvr = Pattern.compile("Latency min/avg/max: 0/0.0/0\nReceived: ([0-9]+)\nSent: ([0-9]+)\n")
                 .matcher(queryZookit("srvr"));
