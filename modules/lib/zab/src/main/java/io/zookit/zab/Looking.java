@@ -21,6 +21,9 @@ final class Looking extends ActiveRole {
     /** The latest notification, from any round, of each server that is following or leading. */
     private final Map<Long, ElectionNotification> settled = new TreeMap<>();
 
+    /** Servers that responded while they still had a leader, and so have discarded this server's vote. */
+    private final SortedSet<Long> missedVote = new TreeSet<>();
+
     /** The latest notification of each server that was received before this server could vote. */
     private final Map<Long, ElectionNotification> early = new TreeMap<>();
 
@@ -327,6 +330,7 @@ final class Looking extends ActiveRole {
         if (received.zxid() == -1 || received.round() < core.election.round()) {
             return;
         }
+        boolean hasMissedVote = missedVote.remove(serverId);
         if (received.round() > core.election.round()) {
             beginRound(received.round());
             ofRound.put(serverId, received);
@@ -341,6 +345,10 @@ final class Looking extends ActiveRole {
         if (better) {
             propose(vote);
         } else if (!helpIfAllResponded()) {
+            if (hasMissedVote) {
+                // Otherwise the election would stall until the notification timeout.
+                core.election.sendNotification(serverId);
+            }
             considerVotes();
         }
     }
@@ -480,6 +488,7 @@ final class Looking extends ActiveRole {
             }
         }
         settled.put(serverId, received);
+        missedVote.add(serverId);
         if (core.committedQuorum().holds(id -> sameSettled(settled.get(id), received)) && leads(settled, received)) {
             decide(vote, received.round());
         }
