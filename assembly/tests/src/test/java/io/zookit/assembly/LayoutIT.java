@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -91,6 +92,24 @@ class LayoutIT {
             assertEquals(
                     names(needed.modules().stream().map(ResolvedModule::reference)), names(jars.findAll().stream()));
         }
+    }
+
+    @Test
+    void bothStartScriptsHaveTheSameTuningOptions() throws IOException {
+        Set<String> options = tuningOptions("zkServer.sh");
+
+        assertTrue(options.contains("-XX:MaxInlineLevel=9"), options::toString);
+        assertEquals(options, tuningOptions("zkServer.cmd"));
+    }
+
+    private static Set<String> tuningOptions(String script) throws IOException {
+        return Pattern.compile("-XX:\\w+=[0-9]\\w*|-Dio\\.netty[\\w.]+=\\w+")
+                .matcher(Files.readString(distribution.script().resolveSibling(script)))
+                .results()
+                .map(MatchResult::group)
+                // This option belongs to the client that "zkServer.sh status" runs.
+                .filter(option -> !option.equals("-XX:TieredStopAtLevel=1"))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Set<String> names(Stream<ModuleReference> modules) {
