@@ -102,7 +102,7 @@ class LayoutIT {
         assertEquals(options, tuningOptions("zkServer.cmd"));
     }
 
-    private static Set<String> tuningOptions(String script) throws IOException {
+    private Set<String> tuningOptions(String script) throws IOException {
         return Pattern.compile("-XX:\\w+=[0-9]\\w*|-Dio\\.netty[\\w.]+=\\w+")
                 .matcher(Files.readString(distribution.script().resolveSibling(script)))
                 .results()
