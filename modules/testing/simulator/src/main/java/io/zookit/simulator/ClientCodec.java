@@ -42,7 +42,7 @@ final class ClientCodec {
             writer.writeInt(connect.timeoutMillis());
             writer.writeLong(connect.sessionId());
             writer.writeBuffer(passwords.password(connect.sessionId()));
-            writer.writeBoolean(false);
+            writer.writeBoolean(connect.allowsReadOnly());
         } else if (frame instanceof ClientFrame.Request request) {
             pending.addLast(request.operation());
             begin(writer, request.xid(), request.operation().opCode());
@@ -141,7 +141,9 @@ final class ClientCodec {
             connected = true;
             reader.readInt();
             reader.readInt();
-            return new ClientFrame.Connected(reader.readLong());
+            long sessionId = reader.readLong();
+            reader.readBuffer();
+            return new ClientFrame.Connected(sessionId, reader.readBoolean());
         }
         int xid = reader.readInt();
         long zxid = reader.readLong();

@@ -8,10 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** A message between a simulated client and its server. */
 sealed interface ClientFrame {
     /** From the client: creates a session (id 0) or resumes one. */
-    record Connect(long sessionId, long lastZxid, int timeoutMillis) implements ClientFrame {}
+    record Connect(long sessionId, long lastZxid, int timeoutMillis, boolean allowsReadOnly) implements ClientFrame {
 
-    /** From the server: the session id, or 0 if the session cannot be resumed. */
-    record Connected(long sessionId) implements ClientFrame {}
+        /** Creates the request of a client that does not accept a read-only server. */
+        Connect(long sessionId, long lastZxid, int timeoutMillis) {
+            this(sessionId, lastZxid, timeoutMillis, false);
+        }
+    }
+
+    /** From the server: the session id, or 0 if the session cannot be resumed, and whether the server is in read-only mode. */
+    record Connected(long sessionId, boolean readOnly) implements ClientFrame {}
 
     /** From the client: a request. */
     record Request(int xid, ClientOperation operation) implements ClientFrame {}

@@ -30,6 +30,12 @@ final class DiskThread {
     private long usualMicros;
     private long slowest = 60;
 
+    /** The duration of each force of the log thread, or 0 for the usual duration. */
+    private long logForceMicros;
+
+    /** Whether the calls that are reaching the disk come from the log thread. */
+    private boolean logTask;
+
     DiskThread(EventQueue agenda, RandomStream chance, int syncMicros, SimulatedDisk disk, ServerProcess owner) {
         this.agenda = agenda;
         this.chance = chance;
@@ -42,6 +48,11 @@ final class DiskThread {
     void soon(Runnable work) {
         queue.addLast(work);
         next();
+    }
+
+    /** Marks the running task as work of the log thread. */
+    void markLogTask() {
+        logTask = true;
     }
 
     /** Runs a task immediately, because another thread is waiting for it. */
@@ -84,6 +95,15 @@ final class DiskThread {
         stalledUntilMicros = 0;
         usualMicros = Math.min(usualMicros, CALM_MICROS_MAX);
         slowest = 2;
+        logForceMicros = 0;
+    }
+
+    /**
+     * Makes each force of the log thread take the given time. Snapshots keep their speed, because they share this queue
+     * with the log, whereas a real server writes them concurrently.
+     */
+    void slowLogForces(long micros) {
+        logForceMicros = micros;
     }
 
     /** Stalls the disk for the given time. */
@@ -116,7 +136,9 @@ final class DiskThread {
     private void reachDisk() {
         long wait = stalledUntilMicros > agenda.nowMicros()
                 ? STALL_POLL_MICROS
-                : chance.duration(5, usualMicros, slowest * usualMicros);
+                : Math.max(
+                        chance.duration(5, usualMicros, slowest * usualMicros),
+                        logTask && disk.isForceNext() ? logForceMicros : 0);
         agenda.in(wait, () -> {
             if (dead) {
                 return;
@@ -131,6 +153,7 @@ final class DiskThread {
 
     private void finish() {
         busy = false;
+        logTask = false;
         owner.settled();
         List<Runnable> pendingReports = List.copyOf(reports);
         reports.clear();

@@ -54,7 +54,7 @@ public final class Failovers {
     /** Returns a server's heartbeat timeout. In some runs, server 1 has disabled heartbeats or lacks the extension. */
     static int heartbeatTimeoutMillis(SimulationOptions options, long serverId) {
         RandomStream mixed = new RandomStream(options.seed()).named("heartbeats");
-        if (options.seed() < FIRST_SEED) {
+        if (options.seed() < FIRST_SEED || Deployment.of(options).isApache(serverId)) {
             return ZabSettings.NO_SUPERVISION;
         } else if (serverId == 1 && mixed.percent(MIXED_PERCENT)) {
             return mixed.coin() ? 0 : ZabSettings.NO_SUPERVISION;
@@ -84,7 +84,7 @@ public final class Failovers {
 
     /** Returns whether this run ends with the loss of its leader. */
     boolean losesLeader() {
-        return heartbeatTimeoutMillis(world.options, 1) > 0 && chance.percent(40);
+        return heartbeatTimeoutMillis(world.options, 1) > 0 && !world.deployment.isMixed() && chance.percent(40);
     }
 
     /**

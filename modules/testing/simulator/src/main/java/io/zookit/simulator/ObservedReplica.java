@@ -105,6 +105,7 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public void revalidate(long learner, long sessionId, int timeoutMillis) {
+        process.apache().revalidationRequested(learner, sessionId);
         shipped.revalidate(learner, sessionId, timeoutMillis);
     }
 
@@ -115,7 +116,9 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public void sessionFencingEnabled(long previousEpoch) {
-        shipped.sessionFencingEnabled(previousEpoch);
+        if (!process.apache().isOn()) {
+            shipped.sessionFencingEnabled(previousEpoch);
+        }
     }
 
     @Override

@@ -207,7 +207,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         if (!(message instanceof QuorumMessage.Proposal)) {
             world.checkers.dispatch(checker -> checker.sends(server, name, message));
         }
-        write(() -> put(message));
+        write(() -> put(process.apache().outgoing(message, peer)));
     }
 
     @Override

@@ -84,7 +84,9 @@ final class Replica {
         newestZxid = process.storage().lastZxid();
         loggedZxid = newestZxid;
         unreported.addAll(process.storage().after(reportedZxid));
-        lastDigest = world.checkers.history().digestAt(reportedZxid);
+        lastDigest = reportedZxid == 0
+                ? pipeline.view().tree().digest()
+                : world.checkers.history().digestAt(reportedZxid);
         if (reportedZxid != 0) {
             world.checkers.loaded(server, reportedZxid, lastDigest);
         }

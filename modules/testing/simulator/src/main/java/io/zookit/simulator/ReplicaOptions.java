@@ -3,7 +3,6 @@ package io.zookit.simulator;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
 import io.zookit.pipeline.limits.Limits;
-import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
@@ -53,7 +52,7 @@ final class ReplicaOptions {
                 true,
                 options.faults().contains(Fault.RECONFIG),
                 new ReaperPolicy(SWEEP_MILLIS, SWEEP_MILLIS, 0),
-                EnsembleOptions.DEFAULT,
+                Deployment.of(options).ensembleOptions(),
                 Limits.none(),
                 Set.of(),
                 new ServerDescription("simulated", Machine.UNKNOWN));

@@ -42,6 +42,7 @@ final class ServerProcess implements StorageListener {
     private final DiskThread disk;
     private final ElectionLinks election;
     private final QuorumWires quorum;
+    private final ApacheEmulation apache;
     private final EnsembleMember member;
     private final Replica replica;
     private final Deque<Runnable> events = new ArrayDeque<>();
@@ -83,6 +84,7 @@ final class ServerProcess implements StorageListener {
         election = new ElectionLinks(world, server, this, chance.named("election"));
         quorum = new QuorumWires(world, server, this, chance.named("quorum"));
         notifiesCycleEnd = chance.named("rounds").coin();
+        apache = new ApacheEmulation(world, server, this);
         member = member(options);
         replica = new Replica(world, server, this, chance.named("replica"));
     }
@@ -178,6 +180,10 @@ final class ServerProcess implements StorageListener {
 
     QuorumWires quorum() {
         return quorum;
+    }
+
+    ApacheEmulation apache() {
+        return apache;
     }
 
     Replica replica() {

@@ -26,8 +26,11 @@ final class SessionOrderChecker {
     private static final String RULE = "I28";
     private static final State ABSENT = new State(null, -1);
 
+    /** The errors with which a request is refused regardless of the znode's state. */
+    private static final Set<ErrorCode> REFUSALS = Set.of(ErrorCode.SESSION_EXPIRED, ErrorCode.NOT_READ_ONLY);
+
     private final int client;
-    private final String path;
+    private String path;
 
     /** The states that the private znode can be in. There is more than one only after a connection has ended with pending writes. */
     private Set<State> possible = new LinkedHashSet<>(List.of(ABSENT));
@@ -55,7 +58,7 @@ final class SessionOrderChecker {
             throw violation("saw zxid " + Zxid.text(seenZxid) + " before its later write " + Zxid.text(stat.mzxid()));
         }
         seenZxid = reply.zxid();
-        if (request.path().equals(path) && reply.error() != ErrorCode.SESSION_EXPIRED) {
+        if (request.path().equals(path) && !REFUSALS.contains(reply.error())) {
             checkState(request, reply);
             checkWatch(request, reply);
         }
@@ -107,6 +110,13 @@ final class SessionOrderChecker {
             throw violation("received the response to " + request + " before the watch event");
         }
         watching |= request instanceof ClientOperation.Read read && read.watch();
+    }
+
+    /** Continues with a private znode that does not exist yet. The order of zxids is still checked across the change. */
+    void continueWith(String newPath) {
+        path = newPath;
+        possible = new LinkedHashSet<>(List.of(ABSENT));
+        watching = false;
     }
 
     /** Records a watch event. */

@@ -1,11 +1,8 @@
 package io.zookit.simulator;
 
 import io.zookit.model.ErrorCode;
-import io.zookit.model.Id;
-import io.zookit.model.Permissions;
-import io.zookit.model.Stat;
+import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.check.ReferenceTree;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.history.Operation;
 import io.zookit.simulator.history.ZnodeModel.Answer;
@@ -16,6 +13,7 @@ import io.zookit.simulator.world.RandomStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedClient {
     private static final int PIPELINED_MAX = 6;
+    private static final int GIVES_UP_SESSION_PERCENT = 2;
     private static final long THINK_MICROS_MAX = 60_000;
     private static final long IDLE_MICROS_MAX = 3_000_000;
+
+    private static final Set<ErrorCode> LOCAL_REFUSALS =
+            Set.of(ErrorCode.NOT_READ_ONLY, ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
 
     private final World world;
     private final int number;
@@ -37,7 +39,8 @@ final class SimulatedClient {
     private final Workload workload;
     private final ClientWatches watches = new ClientWatches();
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
-    private final int timeoutMillis;
+    private final ClientSession session;
+    private final ReplyChecker replies;
     private final SessionOrderChecker order;
 
     /** Whether the client numbers its requests from 1 on each connection, as kazoo does. */
@@ -47,7 +50,6 @@ final class SimulatedClient {
     private final boolean holdsLocks;
 
     private @Nullable Line line;
-    private long sessionId;
     private long lastZxid;
 
     private int lastXid;
@@ -79,7 +81,8 @@ final class SimulatedClient {
         // A client that only reads is useful only for testing a deposed leader, so include one only with that fault.
         boolean readsOnly = number == 1 && world.options.faults().contains(Fault.OLD_LEADER);
         workload = new Workload(number, readsOnly, world.chance.named("workload " + number));
-        timeoutMillis = (int) chance.between(500, 2_000);
+        session = new ClientSession(world, number, (int) chance.between(500, 2_000));
+        replies = new ReplyChecker(world, number, watches);
         order = new SessionOrderChecker(number, workload.privatePath());
         restartsXids = chance.percent(30);
         holdsLocks = chance.percent(25);
@@ -140,7 +143,7 @@ final class SimulatedClient {
             return;
         }
         long pause = world.agenda.nowMicros() < idleUntilMicros
-                ? chance.between(1, timeoutMillis * 1_000L / 3)
+                ? chance.between(1, session.timeoutMillis() * 1_000L / 3)
                 : chance.duration(100, retired ? 20_000 : 5_000, THINK_MICROS_MAX);
         world.agenda.in(pause, this::act);
         Line current = line;
@@ -149,8 +152,13 @@ final class SimulatedClient {
             return;
         }
         if (current == null) {
+            if (session.id() != 0 && session.allowsReadOnly() && !retired && chance.percent(GIVES_UP_SESSION_PERCENT)) {
+                // A read-only server accepts only a new session.
+                replacePrivateZnode();
+                endSession();
+            }
             dial();
-        } else if (now - current.lastReceivedMicros > timeoutMillis * 700L) {
+        } else if (now - current.lastReceivedMicros > session.timeoutMillis() * 700L) {
             giveUp();
         } else if (current.connected) {
             act(current);
@@ -162,7 +170,7 @@ final class SimulatedClient {
         if (retired || world.agenda.nowMicros() < idleUntilMicros) {
             ping(current);
         } else if (dice < 4) {
-            silentUntilMicros = world.agenda.nowMicros() + timeoutMillis * 1_000L * chance.between(1, 4) / 2;
+            silentUntilMicros = world.agenda.nowMicros() + session.timeoutMillis() * 1_000L * chance.between(1, 4) / 2;
         } else if (dice < 12) {
             giveUp();
         } else if (dice < 16) {
@@ -204,7 +212,7 @@ final class SimulatedClient {
     }
 
     private void dial() {
-        SimulatedServer server = chance.of(world.servers);
+        SimulatedServer server = nextServer();
         world.agenda.in(world.network.latencyMicros(machine, server.machine()), () -> {
             ServerProcess process = server.process();
             if (process == null || line != null || world.network.isBlocked(machine, server.machine())) {
@@ -215,8 +223,14 @@ final class SimulatedClient {
             line = opened;
             connection.setDialerEndpoint(opened);
             process.enter(() -> process.replica().accept(number, connection));
-            connection.send(true, new ClientFrame.Connect(sessionId, lastZxid, timeoutMillis));
+            connection.send(true, session.connectRequest(lastZxid));
         });
+    }
+
+    /** Chooses a server. A local session can resume only on its own server, so its client often returns there. */
+    private SimulatedServer nextServer() {
+        boolean returns = session.id() != 0 && !session.isGlobal() && chance.coin();
+        return returns ? world.server(lastServer) : chance.of(world.servers);
     }
 
     /** Closes the connection. */
@@ -282,6 +296,12 @@ final class SimulatedClient {
                 ledger.add(lost.operation().path(), Operation.unanswered(number, lost.begin(), question));
             }
         }
+        if (world.deployment.isMixed()
+                && (world.deployment.earlyRevalidation() || Ensemble.usesObserverMasters(world.options))
+                && !pending.isEmpty()) {
+            // With an Apache leader or observer master, these requests may execute after those of the next connection.
+            replacePrivateZnode();
+        }
         pending.clear();
     }
 
@@ -291,7 +311,7 @@ final class SimulatedClient {
         } else if (frame instanceof ClientFrame.Reply reply) {
             answered(reply);
         } else if (frame instanceof ClientFrame.Ping) {
-            world.checkers.leases().responded(sessionId, current.pingMicros.removeFirst(), timeoutMillis);
+            session.responded(current.pingMicros.removeFirst());
         } else if (frame instanceof ClientFrame.Event event) {
             world.trace(100 + number, "event", event.path().hashCode(), 0);
             watches.fired(number, event.path());
@@ -300,29 +320,55 @@ final class SimulatedClient {
     }
 
     private void connected(Line current, ClientFrame.Connected connected) {
-        world.trace(100 + number, "session", connected.sessionId(), sessionId);
+        world.trace(100 + number, "session", connected.sessionId(), session.id());
         if (connected.sessionId() == 0) {
-            sessionId = 0;
-            watches.clear();
             hangUp();
+            endSession();
             return;
         }
-        if (sessionId != 0 && current.server != lastServer) {
+        if (session.id() != 0 && current.server != lastServer) {
             world.trace(100 + number, "moves", lastServer, current.server);
         }
         lastServer = current.server;
-        if (sessionId == 0) {
+        if (session.id() == 0) {
             workload.newSession();
         }
-        sessionId = connected.sessionId();
+        session.connected(connected);
+        if (connected.readOnly()) {
+            checkReadOnlyConnect(current);
+        }
         current.connected = true;
         lastXid = restartsXids ? 0 : lastXid;
-        world.checkers.leases().responded(sessionId, current.openedMicros, timeoutMillis);
+        session.responded(current.openedMicros);
         current.connection.send(true, watches.bringAlong(lastZxid));
         if (!retired && chance.coin()) {
             // Read the private znode, as an application would to find out whether its interrupted write took effect.
             sendRequest(current, workload.privateRead());
         }
+    }
+
+    private void checkReadOnlyConnect(Line current) {
+        world.trace(100 + number, "read-only session", current.server, 0);
+        if (!session.allowsReadOnly() || session.isGlobal()) {
+            throw new Violation(
+                    "I32",
+                    "server " + current.server + " accepts client " + number + " in read-only mode, although"
+                            + " the client has a global session or does not allow that mode");
+        }
+    }
+
+    private void endSession() {
+        if (!session.isGlobal()) {
+            // Another server reports a local session as expired while writes of that session may still be in flight.
+            replacePrivateZnode();
+        }
+        session.end();
+        watches.clear();
+    }
+
+    private void replacePrivateZnode() {
+        workload.replacePrivateZnode();
+        order.continueWith(workload.privatePath());
     }
 
     private void answered(ClientFrame.Reply reply) {
@@ -337,7 +383,7 @@ final class SimulatedClient {
         order.responded(first.operation(), reply);
         lastZxid = reply.zxid();
         if (reply.error() != ErrorCode.SESSION_EXPIRED) {
-            world.checkers.leases().responded(sessionId, first.sentMicros(), timeoutMillis);
+            session.responded(first.sentMicros());
         }
         if (reply.zxid() != 0 && !world.checkers.history().contains(reply.zxid())) {
             throw new Violation(
@@ -346,85 +392,51 @@ final class SimulatedClient {
                             + ", which is not committed");
         }
         watches.shown(number, world.checkers.reference(), lastZxid);
-        check(first, reply);
-        record(first, reply);
+        replies.check(first.operation(), reply);
+        checkSessionKind(first.operation(), reply);
+        if (!isServedLocally(first.operation(), reply)) {
+            record(first, reply);
+        }
+        if (first.operation() instanceof ClientOperation.Create create
+                && create.ephemeral()
+                && reply.error() == ErrorCode.OK) {
+            session.ownsEphemeral();
+        }
         if (first.operation() instanceof ClientOperation.CloseSession && reply.error() == ErrorCode.OK) {
-            sessionId = 0;
-            watches.clear();
             hangUp();
+            endSession();
         } else if (reply.error() == ErrorCode.SESSION_EXPIRED || reply.error() == ErrorCode.SESSION_MOVED) {
             hangUp();
         }
     }
 
-    private void check(PendingRequest first, ClientFrame.Reply reply) {
-        checkAccess(first.operation(), reply);
-        if (first.operation().isRead()) {
-            checkRead(first.operation(), reply);
-        } else if (first.operation() instanceof ClientOperation.SetData set && reply.error() == ErrorCode.OK) {
-            Stat stat = reply.stat();
-            if (set.version() != -1 && (stat == null || stat.version() != set.version() + 1)) {
-                throw new Violation(
-                        "I17",
-                        "client " + number + " changed version " + set.version() + " of " + set.path() + " and has "
-                                + stat);
-            }
-        } else if (first.operation() instanceof ClientOperation.Delete delete
-                && delete.version() != -1
-                && reply.error() == ErrorCode.OK) {
-            ReferenceTree.Znode before = world.checkers.reference().at(delete.path(), reply.zxid() - 1);
-            if (before != null && before.version() != delete.version()) {
-                throw new Violation(
-                        "I17",
-                        "client " + number + " deleted version " + delete.version() + " of " + delete.path()
-                                + ", which was " + before);
-            }
+    /** Checks that a session is refused exactly the requests that its kind rules out (invariant I32). */
+    private void checkSessionKind(ClientOperation operation, ClientFrame.Reply reply) {
+        boolean needsLeader = !operation.isRead() && !(operation instanceof ClientOperation.CloseSession);
+        boolean ephemeral = operation instanceof ClientOperation.Create create && create.ephemeral();
+        ErrorCode required = null;
+        if (session.isReadOnly() && needsLeader) {
+            required = ErrorCode.NOT_READ_ONLY;
+        } else if (ephemeral && world.deployment.sessionScope() == SessionScope.LOCAL) {
+            required = ErrorCode.EPHEMERAL_ON_LOCAL_SESSION;
         }
-    }
-
-    /** Checks that the operation was correctly allowed or denied. */
-    private void checkAccess(ClientOperation operation, ClientFrame.Reply reply) {
-        boolean denied = reply.error() == ErrorCode.NO_AUTH;
-        int permission = operation instanceof ClientOperation.Read
-                ? Permissions.READ
-                : operation instanceof ClientOperation.SetData
-                        ? Permissions.WRITE
-                        : operation instanceof ClientOperation.SetAcl ? Permissions.ADMIN : 0;
-        if (permission != 0 && (denied || reply.error() == ErrorCode.OK)) {
-            long zxid = permission == Permissions.READ ? reply.zxid() : reply.zxid() - 1;
-            world.trace(100 + number, denied ? "denied" : "allowed", permission, zxid);
-            Id identity = Access.identity(number);
-            world.checkers.dispatch(checker -> checker.decided(operation.path(), zxid, permission, identity, !denied));
-        }
-    }
-
-    private void checkRead(ClientOperation operation, ClientFrame.Reply reply) {
-        String path = operation.path();
-        boolean hasValue = operation instanceof ClientOperation.Read;
-        ReferenceTree.Znode expected = world.checkers.reference().at(path, reply.zxid());
-        Stat stat = reply.stat();
-        if (reply.error() == ErrorCode.NO_AUTH && expected != null) {
-            return;
-        }
-        boolean right = expected == null
-                ? reply.error() == ErrorCode.NO_NODE
-                : reply.error() == ErrorCode.OK
-                        && (!hasValue || expected.value().equals(reply.value()))
-                        && stat != null
-                        && stat.version() == expected.version()
-                        && stat.mzxid() == expected.mzxid()
-                        && stat.czxid() == expected.czxid()
-                        && stat.ephemeralOwner() == expected.owner();
-        if (!right) {
+        boolean refused = LOCAL_REFUSALS.contains(reply.error());
+        if (required == null ? refused : reply.error() != required) {
             throw new Violation(
-                    "I17",
-                    "client " + number + " reads " + reply.value() + " " + stat + " at " + path + " after 0x"
-                            + Long.toHexString(reply.zxid()) + ", where there is " + expected);
+                    "I32",
+                    "client " + number + " received " + reply.error() + " for " + operation + " in a "
+                            + (session.isReadOnly() ? "read-only" : world.deployment.sessionScope()) + " session");
         }
-        // On a nonexistent znode, only an exists request sets a watch.
-        if (!hasValue || (expected != null && ((ClientOperation.Read) operation).watch())) {
-            watches.set(path, reply.zxid(), expected != null);
+        if (refused) {
+            world.trace(100 + number, "refused " + reply.error(), reply.xid(), 0);
         }
+    }
+
+    /** Returns whether a server may have responded without the leader, so that the response shows an older state. */
+    private boolean isServedLocally(ClientOperation operation, ClientFrame.Reply reply) {
+        return session.isReadOnly()
+                || LOCAL_REFUSALS.contains(reply.error())
+                || (operation instanceof ClientOperation.CloseSession && !session.isGlobal());
     }
 
     private void record(PendingRequest first, ClientFrame.Reply reply) {

@@ -87,7 +87,9 @@ final class SimulatedConsensus implements EnsembleConsensus {
 
     @Override
     public void revalidated(long learner, long sessionId, boolean valid) {
-        member.revalidated(learner, sessionId, valid);
+        if (!process.apache().dropsResponse(learner)) {
+            member.revalidated(learner, sessionId, valid);
+        }
     }
 
     @Override

@@ -365,6 +365,11 @@ final class SimulatedServer implements ServerView {
     }
 
     @Override
+    public boolean hasReadOnlyMode() {
+        return world.deployment.readOnlyMode();
+    }
+
+    @Override
     public boolean leads() {
         ServerProcess running = process;
         return running != null && running.replica().role() == Role.LEADING;

@@ -185,6 +185,7 @@ final class SimulatedWorkers implements Workers {
             if (!runs) {
                 return;
             }
+            process.disk().markLogTask();
             try {
                 // Give small batches to a server that lost its data, so that faults can occur while it has only partly
                 // caught up.

@@ -8,6 +8,7 @@ import io.zookit.zab.Membership;
 import io.zookit.zab.MembershipStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,7 @@ public final class Simulation {
             loseLeader();
             flap();
             rest();
+            checkAvailability();
             loseMajority();
             ledger.checkHistories();
         } catch (Violation violation) {
@@ -201,6 +203,32 @@ public final class Simulation {
         heal();
     }
 
+    /** Checks that every member completes a write (L11) and, with later seeds, the availability under single faults. */
+    private void checkAvailability() {
+        Availability availability = new Availability(world, this::runUntil);
+        availability.writeOnEveryMember(this::members, SERVING_MICROS_MAX);
+        if (availability.injectsFault()) {
+            leave();
+            // Wait until scheduled faults have expired and broken links have been detected.
+            world.network.latency(Availability.LATENCY);
+            runFor(Nemesis.APART_MICROS_MAX);
+            heal();
+            availability.injectFault(members());
+            heal();
+        }
+    }
+
+    /** Returns the servers that are expected to serve. */
+    private List<SimulatedServer> members() {
+        return world.servers.stream().filter(server -> !isLeftOut(server)).toList();
+    }
+
+    private void leave() {
+        clients.forEach(SimulatedClient::leave);
+        follower.leave();
+        keeper.leave();
+    }
+
     /** In some runs, wipes a majority of the voters and checks that the data is recovered nevertheless (L8). */
     private void loseMajority() {
         if (!majorityLoss.happens()) {
@@ -208,9 +236,7 @@ public final class Simulation {
         }
         majorityLost = true;
         // Writes to servers without data would start a second history, but the other invariants assume a single one.
-        clients.forEach(SimulatedClient::leave);
-        follower.leave();
-        keeper.leave();
+        leave();
         // Give a newly synchronized server time to record its synchronization durably. Until then that server does not
         // vote, and after the wipe it may be the only server with data.
         runFor(SETTLING_MICROS);
@@ -230,10 +256,15 @@ public final class Simulation {
     }
 
     private void runFor(long micros) {
-        long until = world.agenda.nowMicros() + micros;
-        while (world.agenda.nowMicros() < until) {
+        runUntil(() -> false, micros);
+    }
+
+    private boolean runUntil(BooleanSupplier condition, long microsMax) {
+        long until = world.agenda.nowMicros() + microsMax;
+        while (!condition.getAsBoolean() && world.agenda.nowMicros() < until) {
             step();
         }
+        return condition.getAsBoolean();
     }
 
     private String state(SimulatedServer server) {

@@ -26,6 +26,7 @@ final class Workload {
     private boolean privateCreated;
     private int values;
     private int ephemerals;
+    private int privateZnodes;
 
     /** @param readsOnly whether the client only reads, so that no response waits behind a write that cannot commit */
     Workload(int client, boolean readsOnly, RandomStream chance) {
@@ -66,7 +67,13 @@ final class Workload {
 
     /** Returns the znode that only this client writes; {@link SessionOrderChecker} models it. */
     String privatePath() {
-        return "/p" + client;
+        return "/p" + client + (privateZnodes == 0 ? "" : "." + privateZnodes);
+    }
+
+    /** Switches to a private znode that no earlier request refers to. */
+    void replacePrivateZnode() {
+        privateZnodes++;
+        privateCreated = false;
     }
 
     private ClientOperation onPrivateZnode() {

@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
  */
 final class World {
     final SimulationOptions options;
+    final Deployment deployment;
     final EventQueue agenda = new EventQueue();
     final RandomStream chance;
     final Network network;
@@ -39,12 +40,14 @@ final class World {
     World(SimulationOptions options, Trace trace) {
         this.options = options;
         this.trace = trace;
+        deployment = Deployment.of(options);
         checkers = new Checkers(
                 servers,
                 Ensemble.membership(options),
                 options.servers(),
                 Ensemble.LOG_IDLE_MILLIS_MAX,
                 ReplicaOptions.UNREAD_BYTES_MAX + StalledReaders.BYTES_MAX,
+                deployment.hasLocalSessions(),
                 agenda::nowMicros);
         chance = new RandomStream(options.seed());
         // A mutation test recompiles the storage classes and supplies them through the context class loader.

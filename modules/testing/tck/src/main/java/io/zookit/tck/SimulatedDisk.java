@@ -125,6 +125,11 @@ public final class SimulatedDisk implements DiskCalls {
         return slowCalls.letThrough();
     }
 
+    /** Returns whether the next call of {@link #letThrough} applies a force of a file or a directory. */
+    public synchronized boolean isForceNext() {
+        return slowCalls.isForceNext();
+    }
+
     /**
      * Returns whether all files are certain to survive a power loss now, ignoring temporary files that are still being
      * written and trailing zeros.

@@ -32,6 +32,10 @@ final class SlowCalls {
         }
     }
 
+    boolean isForceNext() {
+        return !waiting.isEmpty() && waiting.getFirst().isForce;
+    }
+
     /** Applies one force, or all calls before the next force, and returns whether more are queued. */
     boolean letThrough() {
         Call first = waiting.pollFirst();

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 /** Dispatches simulation events to all server checkers, which throw a {@link Violation} if an invariant is broken. */
 public final class Checkers {
     private final CommittedHistory history = new CommittedHistory();
-    private final ReferenceTree reference = new ReferenceTree();
-    private final ChangesChecker changes = new ChangesChecker(reference);
+    private final ReferenceTree reference;
+    private final ChangesChecker changes;
     private final ExpiryChecker expiry = new ExpiryChecker();
     private final LeaseChecker leases;
     private final CommittedMemberships members;
@@ -29,6 +29,7 @@ public final class Checkers {
      * @param serversMax the final number of servers
      * @param logIdleMillisMax the longest allowed stall of a leader's log
      * @param unreadBytesMax the most bytes that a server's clients may leave unread
+     * @param localSessions whether local sessions are enabled
      * @param nowMicros the true time
      */
     public Checkers(
@@ -37,7 +38,10 @@ public final class Checkers {
             int serversMax,
             long logIdleMillisMax,
             long unreadBytesMax,
+            boolean localSessions,
             LongSupplier nowMicros) {
+        reference = new ReferenceTree(localSessions);
+        changes = new ChangesChecker(reference);
         leases = new LeaseChecker(nowMicros);
         members = new CommittedMemberships(first);
         all = new ArrayList<>(List.of(
@@ -54,6 +58,7 @@ public final class Checkers {
                 new AclChecker(),
                 new CorruptionChecker(),
                 new MessageChecker(),
+                new ApacheOrderChecker(),
                 new PrimaryOrderChecker(),
                 new StuckLogChecker(logIdleMillisMax),
                 new LeaderStabilityChecker(),

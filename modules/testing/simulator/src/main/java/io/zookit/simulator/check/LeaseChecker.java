@@ -27,6 +27,12 @@ public final class LeaseChecker implements Checker {
         check(sessionId);
     }
 
+    /** Records that a client resumes its session with a timeout. A shorter timeout gives up the rest of a longer lease. */
+    public void timeoutRequested(long sessionId, int timeoutMillis) {
+        long endMicros = nowMicros.getAsLong() + timeoutMillis * 2_000L / 3;
+        leaseEndMicros.computeIfPresent(sessionId, (id, granted) -> Math.min(granted, endMicros));
+    }
+
     @Override
     public void applied(ServerView server, StoredTxn txn, LoggedTxn logged, long digest, boolean isNew) {
         if (isNew && logged.txn() instanceof Txn.CloseSession && logged.header().cxid() == 0) {

@@ -26,7 +26,11 @@ public final class ReferenceTree {
     private final Map<String, Long> greatestSuffix = new HashMap<>();
     private final Set<Long> sessions = new HashSet<>();
 
-    ReferenceTree() {
+    /** Whether local sessions are enabled. They write without being in the history. */
+    private final boolean localSessions;
+
+    ReferenceTree(boolean localSessions) {
+        this.localSessions = localSessions;
         change("/", 0, new Znode("", 0, 0, 0, 0));
     }
 
@@ -81,7 +85,8 @@ public final class ReferenceTree {
         TxnHeader header = logged.header();
         if (logged.txn() instanceof Txn.CreateSession) {
             sessions.add(header.sessionId());
-        } else if (!(logged.txn() instanceof Txn.Rejected)
+        } else if (!localSessions
+                && !(logged.txn() instanceof Txn.Rejected)
                 && header.sessionId() != 0
                 && !sessions.contains(header.sessionId())) {
             throw new Violation("I14", Zxid.text(header.zxid()) + " acts for a session that is over");
@@ -110,6 +115,11 @@ public final class ReferenceTree {
         String path = create.path();
         require(latest(path) == null, header, "creates " + path + ", which is there");
         require(latest(ZnodePath.parent(path)) != null, header, "creates " + path + " below nothing");
+        require(
+                !create.ephemeral() || sessions.contains(header.sessionId()),
+                header,
+                "creates the ephemeral " + path + " without a global session",
+                "I12");
         long owner = create.ephemeral() ? header.sessionId() : 0;
         change(path, header.zxid(), new Znode(text(create.data()), 0, header.zxid(), header.zxid(), owner));
         int digits = path.length() - 10;

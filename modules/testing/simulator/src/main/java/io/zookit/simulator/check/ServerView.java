@@ -28,6 +28,9 @@ public interface ServerView {
     /** Returns whether the server accepts observers while it is a follower. */
     boolean servesObservers();
 
+    /** Returns whether the server enters read-only mode when it has no leader. */
+    boolean hasReadOnlyMode();
+
     /** Returns the stored data or, while the server is down, the data that startup would recover. */
     StoredDataView storage();
 

@@ -13,7 +13,7 @@ public final class Network {
 
     private final EventQueue agenda;
     private final RandomStream chance;
-    private final Latency latency;
+    private Latency latency;
     private final boolean[][] blocked;
     private final int[][] slowness;
     private final List<Connection<?>> connections = new ArrayList<>();
@@ -91,6 +91,11 @@ public final class Network {
     /** Makes one direction this many times slower. */
     public void slow(int from, int to, int times) {
         slowness[from][to] = times;
+    }
+
+    /** Changes the latency of all messages that are sent from now on. */
+    public void latency(Latency changed) {
+        latency = changed;
     }
 
     /** Removes all blocks and slowdowns. Broken connections stay broken. */
