@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes requests and decodes responses for one client connection, using the ZooKeeper client protocol. */
-final class ClientCodec {
+public final class ClientCodec {
     private static final int LENGTH_BYTES = 4;
     private static final int EPHEMERAL = 1;
     private static final int SEQUENTIAL = 2;
@@ -28,9 +28,13 @@ final class ClientCodec {
     private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
     private boolean connected;
 
+    /** Creates the codec for a new connection. */
+    public ClientCodec() {}
+
     // ---- requests
 
-    byte[] request(ClientFrame frame) {
+    /** Returns the bytes of a frame. */
+    public byte[] request(ClientFrame frame) {
         if (frame instanceof ClientFrame.Raw raw) {
             return raw.bytes();
         }
@@ -119,7 +123,7 @@ final class ClientCodec {
     // ---- responses
 
     /** Consumes bytes from the server and passes on each complete frame. */
-    void replies(ByteBuffer bytes, Consumer<ClientFrame> consumer) {
+    public void replies(ByteBuffer bytes, Consumer<ClientFrame> consumer) {
         byte[] more = new byte[bytes.remaining()];
         bytes.get(more);
         unfinished.writeBytes(more);

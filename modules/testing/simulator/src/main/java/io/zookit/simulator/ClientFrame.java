@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A message between a simulated client and its server. */
-sealed interface ClientFrame {
+public sealed interface ClientFrame {
     /** From the client: creates a session (id 0) or resumes one. */
     record Connect(long sessionId, long lastZxid, int timeoutMillis, boolean allowsReadOnly) implements ClientFrame {
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * response is checked immediately against the real-time order of operations. The history of each znode is checked at
  * the end of the run.
  */
-final class ClientLedger {
+public final class ClientLedger {
     private static final int CONFIGURATIONS_MAX = 50_000;
 
     private final Map<String, List<Operation<Question, Answer>>> histories = new TreeMap<>();
@@ -25,13 +25,16 @@ final class ClientLedger {
     private long answered;
     private long undecided;
 
+    /** Creates an empty ledger. */
+    public ClientLedger() {}
+
     /** Returns the lower bound for the zxid of an operation that starts now. */
-    long floor() {
+    public long floor() {
         return greatestAnsweredZxid;
     }
 
     /** Records the response to a write. */
-    void wrote(long client, long zxid, long floor) {
+    public void wrote(long client, long zxid, long floor) {
         answered++;
         if (zxid <= floor) {
             throw new Violation(
@@ -43,7 +46,7 @@ final class ClientLedger {
     }
 
     /** Records the response to a read that follows a sync. */
-    void readLatest(long client, long zxid, long floor) {
+    public void readLatest(long client, long zxid, long floor) {
         answered++;
         if (zxid < floor) {
             throw new Violation(

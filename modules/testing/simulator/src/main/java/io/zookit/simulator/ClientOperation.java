@@ -4,7 +4,7 @@ import io.zookit.model.OpCode;
 import java.util.List;
 
 /** A request of a simulated client. The request types are limited to those that the simulation's invariants cover. */
-sealed interface ClientOperation {
+public sealed interface ClientOperation {
     /** Creates a znode. The server appends the suffix of a sequential one. */
     record Create(String path, String value, boolean ephemeral, boolean sequential) implements ClientOperation {}
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A watch on the private znode fires before the response to the write that changes it.
  * </ul>
  */
-final class SessionOrderChecker {
+public final class SessionOrderChecker {
     private static final String RULE = "I28";
     private static final State ABSENT = new State(null, -1);
 
@@ -43,13 +43,13 @@ final class SessionOrderChecker {
     /**
      * @param path the client's private znode
      */
-    SessionOrderChecker(int client, String path) {
+    public SessionOrderChecker(int client, String path) {
         this.client = client;
         this.path = path;
     }
 
     /** Checks the response to the oldest pending request. */
-    void responded(ClientOperation request, ClientFrame.Reply reply) {
+    public void responded(ClientOperation request, ClientFrame.Reply reply) {
         if (reply.zxid() < seenZxid) {
             throw violation("saw zxid " + Zxid.text(seenZxid) + ", then " + Zxid.text(reply.zxid()));
         }
@@ -113,19 +113,19 @@ final class SessionOrderChecker {
     }
 
     /** Continues with a private znode that does not exist yet. The order of zxids is still checked across the change. */
-    void continueWith(String newPath) {
+    public void continueWith(String newPath) {
         path = newPath;
         possible = new LinkedHashSet<>(List.of(ABSENT));
         watching = false;
     }
 
     /** Records a watch event. */
-    void notified(String eventPath) {
+    public void notified(String eventPath) {
         watching &= !eventPath.equals(path);
     }
 
     /** Records the end of a connection with its pending requests, oldest first. */
-    void disconnected(List<ClientOperation> pending) {
+    public void disconnected(List<ClientOperation> pending) {
         watching = false;
         for (State start : List.copyOf(possible)) {
             State state = start;
