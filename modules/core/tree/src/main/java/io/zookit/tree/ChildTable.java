@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Children may be added while a snapshot iterates over the pages in hash order. Splitting a page is safe during the
  * iteration, because the two halves cover the same hash range as the original. Merging pages could mix visited with
  * unvisited children, and is deferred until the iteration ends.
+ *
+ * <p>A table also keeps the totals of all descendants, so that no request has to traverse a subtree to count it.
  */
 final class ChildTable {
     /** The end position of a walk over the pages: one more than the largest hash. */
@@ -32,6 +34,34 @@ final class ChildTable {
     private int depth;
     private int size;
     private long nameBytes;
+
+    /** The table that contains this table's znode, or {@code null} for the children of the root. */
+    private final @Nullable ChildTable parent;
+
+    private int descendantCount;
+    private long descendantDataBytes;
+
+    ChildTable(@Nullable ChildTable parent) {
+        this.parent = parent;
+    }
+
+    /** Returns the number of the children and all their descendants. */
+    int descendantCount() {
+        return descendantCount;
+    }
+
+    /** Returns the total length of the data of the children and all their descendants. */
+    long descendantDataBytes() {
+        return descendantDataBytes;
+    }
+
+    /** Adds to the totals of this table and of its ancestors. The amounts may be negative. */
+    void addToTotals(int count, long dataBytes) {
+        for (ChildTable table = this; table != null; table = table.parent) {
+            table.descendantCount += count;
+            table.descendantDataBytes += dataBytes;
+        }
+    }
 
     /** Returns the total length of the children's names in UTF-8. */
     long nameBytes() {

@@ -93,11 +93,11 @@ public final class DataTree {
     }
 
     /**
-     * Returns the number of descendants of a znode, or -1 if it does not exist. Takes time proportional to the result.
+     * Returns the number of descendants of a znode, or -1 if it does not exist. Does not traverse the subtree.
      */
     public int descendantCount(String path) {
         Znode node = find(path);
-        return node == null ? -1 : znodes.countBelow(node);
+        return node == null ? -1 : node.subtreeCount() - 1;
     }
 
     /** Returns the total number of characters in all paths plus the bytes of all data. */

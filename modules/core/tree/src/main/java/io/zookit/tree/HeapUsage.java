@@ -35,7 +35,7 @@ final class HeapUsage {
         ZNODE(72, 88),
         DETAILS(40, 48),
         /** A child table with its first page, without the slots. */
-        CHILD_TABLE(120, 136),
+        CHILD_TABLE(136, 152),
         CHILD_SLOT(8, 12),
         STRING(24, 32),
         /** An entry in the index of ephemeral, container or TTL znodes. */

@@ -172,23 +172,10 @@ final class Quotas {
         if (stats == null) {
             return;
         }
-        long count = 0;
-        long bytes = 0;
-        Deque<Znode> left = new ArrayDeque<>();
         Znode top = znodes.find(quota.path(), quota.path().length());
-        if (top != null) {
-            left.addLast(top);
-        }
-        while (!left.isEmpty()) {
-            Znode node = left.removeLast();
-            count++;
-            bytes += node.dataBytes();
-            ChildTable children = node.children();
-            if (children != null) {
-                children.forEach(left::addLast);
-            }
-        }
-        store(stats, quota.statsPath(), QuotaValues.of(count, bytes));
+        QuotaValues used =
+                top == null ? QuotaValues.of(0, 0) : QuotaValues.of(top.subtreeCount(), top.subtreeDataBytes());
+        store(stats, quota.statsPath(), used);
     }
 
     private void store(Znode stats, String statsPath, QuotaValues numbers) {

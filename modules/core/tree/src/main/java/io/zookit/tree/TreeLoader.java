@@ -98,7 +98,7 @@ public final class TreeLoader {
         // Defer only znodes with a cversion of 0. Such znodes never had children, so they are unlikely to be looked up
         // as a parent before they are added to their own parent.
         if (node.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
-            znodes.addUnlinked(path, node, null);
+            znodes.addDeferred(above, path, node);
             defer(above, node, loaded.nameHash);
         } else if (znodes.child(above, path, loaded.nameStart, path.length()) == null) {
             znodes.add(above, path, loaded.nameHash, node, null);

@@ -361,21 +361,29 @@ public final class Znode implements PendingZnode {
         return table == null ? null : table.find(path, from, to, names.of(path, from, to));
     }
 
+    /** Returns the number of znodes in the subtree, including this one. */
+    int subtreeCount() {
+        ChildTable table = children();
+        return 1 + (table == null ? 0 : table.descendantCount());
+    }
+
+    /** Returns the total length of the data in the subtree, including this znode's. */
+    long subtreeDataBytes() {
+        ChildTable table = children();
+        return dataBytes() + (table == null ? 0 : table.descendantDataBytes());
+    }
+
     /**
-     * Adds a child. No child with that name may exist.
+     * Creates the child table for the first child.
      *
-     * @param hash the hash of the child's name
+     * @param containing the table that contains this znode, or {@code null} if this is the root
      * @param usage receives the change in this znode's heap
      */
-    void addChild(Znode child, int hash, HeapUsage usage) {
-        ZnodeDetails own = ownDetails(usage);
-        ChildTable table = own.children;
-        if (table == null) {
-            table = new ChildTable();
-            own.children = table;
-            countTable(table, usage, 1);
-        }
-        usage.add(Part.CHILD_SLOT, table.add(child, hash));
+    ChildTable createChildTable(@Nullable ChildTable containing, HeapUsage usage) {
+        ChildTable table = new ChildTable(containing);
+        ownDetails(usage).children = table;
+        countTable(table, usage, 1);
+        return table;
     }
 
     /**
@@ -388,6 +396,7 @@ public final class Znode implements PendingZnode {
         ZnodeDetails own = ownDetails(usage);
         ChildTable table = own.children;
         if (table != null) {
+            table.addToTotals(-child.subtreeCount(), -child.subtreeDataBytes());
             usage.add(Part.CHILD_SLOT, -table.remove(child, hash, mayShrink));
             if (table.size() == 0) {
                 countTable(table, usage, -1);

@@ -168,28 +168,6 @@ final class ZnodeStore {
         }
     }
 
-    /** Returns the number of descendants of a znode. */
-    int countBelow(Znode node) {
-        if (node == root) {
-            return nodeCount - 1;
-        }
-        int count = 0;
-        Deque<Znode> left = new ArrayDeque<>();
-        left.addLast(node);
-        while (!left.isEmpty()) {
-            ChildTable children = left.removeLast().children();
-            if (children != null) {
-                count += children.size();
-                children.forEach(child -> {
-                    if (child.children() != null) {
-                        left.addLast(child);
-                    }
-                });
-            }
-        }
-        return count;
-    }
-
     /** Finds the znode whose path is the first {@code length} characters of {@code path}. */
     @Nullable
     Znode find(String path, int length) {
@@ -270,7 +248,12 @@ final class ZnodeStore {
         if (parent == null) {
             root = node;
         } else {
-            parent.addChild(node, nameHash, usage);
+            ChildTable siblings = parent.children();
+            if (siblings == null) {
+                siblings = parent.createChildTable(tableContaining(parent, path, path.lastIndexOf('/')), usage);
+            }
+            usage.add(Part.CHILD_SLOT, siblings.add(node, nameHash));
+            siblings.addToTotals(1, node.dataBytes());
         }
         changeCount++;
         if (!quotas.isEmpty()) {
@@ -278,8 +261,29 @@ final class ZnodeStore {
         }
     }
 
+    /**
+     * Returns the child table that contains a znode, or {@code null} for the root.
+     *
+     * @param path a string whose first {@code length} characters are the znode's path
+     */
+    private @Nullable ChildTable tableContaining(Znode node, String path, int length) {
+        if (node == root) {
+            return null;
+        }
+        int slash = path.lastIndexOf('/', length - 1);
+        // Only a change of the data finds its parent in the cache. A create must leave its own parent there.
+        Znode parent = slash == 0 ? root : length == path.length() ? directory(path, slash) : findFromRoot(path, slash);
+        return Objects.requireNonNull(parent, "parent").children();
+    }
+
+    /** Counts a new znode below a parent that already has children. {@link #linkAll} must add it to the parent later. */
+    void addDeferred(Znode parent, String path, Znode node) {
+        addUnlinked(path, node, null);
+        Objects.requireNonNull(parent.children(), "children").addToTotals(1, node.dataBytes());
+    }
+
     /** Updates the digest, the counters and the indexes for a new znode, but does not add it to its parent. */
-    void addUnlinked(String path, Znode node, @Nullable ProposedChange predicted) {
+    private void addUnlinked(String path, Znode node, @Nullable ProposedChange predicted) {
         if (node.isDigested()) {
             setDigest(node, digest(path, node, predicted));
         }
@@ -293,7 +297,7 @@ final class ZnodeStore {
         dataBytes += path.length() + node.dataBytes();
     }
 
-    /** Adds znodes from {@link #addUnlinked} to a parent that already has children; see {@link ChildTable#addAll}. */
+    /** Adds znodes from {@link #addDeferred} to a parent that already has children; see {@link ChildTable#addAll}. */
     @Nullable
     Znode linkAll(Znode parent, Znode[] children, int[] hashes, int from, int to, long nameBytes) {
         return Objects.requireNonNull(parent.children(), "children")
@@ -358,12 +362,17 @@ final class ZnodeStore {
      */
     void replaceData(Znode node, String path, byte @Nullable [] data, long zxid, long timeMillis, int version) {
         beforeChange(node, path, path.length());
-        dataBytes -= node.dataBytes();
+        int bytesBefore = node.dataBytes();
         boolean isTransient = isTransient(node);
         countArrays(node, isTransient, -1);
         node.setData(data, zxid, timeMillis, version);
         countArrays(node, isTransient, 1);
-        dataBytes += node.dataBytes();
+        int bytesAdded = node.dataBytes() - bytesBefore;
+        dataBytes += bytesAdded;
+        ChildTable siblings = bytesAdded == 0 ? null : tableContaining(node, path, path.length());
+        if (siblings != null) {
+            siblings.addToTotals(0, bytesAdded);
+        }
     }
 
     private void countArrays(Znode node, boolean isTransient, int count) {

@@ -23,7 +23,7 @@ class ChildTableTest {
     private static final PersistedStat STAT = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
 
     private final AclTable acls = new AclTable();
-    private final ChildTable table = new ChildTable();
+    private final ChildTable table = new ChildTable(null);
     private final NameHash names = new NameHash(7);
 
     private Znode node(String name) {

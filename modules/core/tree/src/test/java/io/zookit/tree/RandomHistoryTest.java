@@ -161,6 +161,7 @@ class RandomHistoryTest {
         assertEquals(model.digest(), tree.digest(), "committed digest");
         assertEquals(model.nodes.size(), tree.nodeCount());
         assertEquals(model.nodes.size() - 1, tree.descendantCount("/"));
+        TreeModel.assertSubtreeTotals(tree);
         Map<String, Integer> childCounts = model.childCounts();
         long bytes = 0;
         int ephemerals = 0;

@@ -36,6 +36,7 @@ class ReplayTest {
                 assertEquals(whole.ephemeralCount(), tree.ephemeralCount(), what);
                 assertEquals(whole.approximateDataBytes(), tree.approximateDataBytes(), what);
                 assertEquals(whole.nodeCount(), tree.nodeCount(), what);
+                TreeModel.assertSubtreeTotals(tree);
             }
         }
     }

@@ -72,6 +72,7 @@ class TreeLoaderTest {
         loader.finish(1);
 
         assertEquals(2 + 2 * children + 4, tree.nodeCount());
+        TreeModel.assertSubtreeTotals(tree);
         assertEquals(children, tree.find("/a").childCount());
         assertEquals(
                 tree.find("/a").childNames().stream()

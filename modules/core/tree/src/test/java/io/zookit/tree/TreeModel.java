@@ -1,5 +1,7 @@
 package io.zookit.tree;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
@@ -225,5 +227,24 @@ final class TreeModel {
         return node.dataLength() < 0
                 ? null
                 : Arrays.copyOfRange(node.content(), node.dataOffset(), node.dataOffset() + node.dataLength());
+    }
+
+    /** Asserts that the totals of every subtree equal the sums over the subtrees of its children. */
+    static void assertSubtreeTotals(DataTree tree) {
+        assertSubtreeTotals(tree.find("/"));
+    }
+
+    private static void assertSubtreeTotals(Znode node) {
+        List<Znode> children = new ArrayList<>();
+        if (node.children() != null) {
+            node.children().forEach(children::add);
+        }
+        children.forEach(TreeModel::assertSubtreeTotals);
+        assertEquals(1 + children.stream().mapToInt(Znode::subtreeCount).sum(), node.subtreeCount(), node.name());
+        assertEquals(
+                node.dataBytes()
+                        + children.stream().mapToLong(Znode::subtreeDataBytes).sum(),
+                node.subtreeDataBytes(),
+                node.name());
     }
 }
