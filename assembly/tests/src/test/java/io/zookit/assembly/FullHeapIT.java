@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.OperationTimeoutException;
+import org.apache.zookeeper.KeeperException.APIErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -101,8 +101,8 @@ class FullHeapIT {
     private static void assertOnlyGrowthIsRefused(ZooKeeper zk) throws Exception {
         byte[] value = zk.getData("/rest-0", false, null);
         zk.setData("/rest-0", value, -1);
-        assertThrows(OperationTimeoutException.class, () -> zk.setData("/rest-0", new byte[100_000], -1));
-        KeeperException multi = assertThrows(OperationTimeoutException.class, () -> zk.multi(creates("/more-", 1_000)));
+        assertThrows(APIErrorException.class, () -> zk.setData("/rest-0", new byte[100_000], -1));
+        KeeperException multi = assertThrows(APIErrorException.class, () -> zk.multi(creates("/more-", 1_000)));
         assertEquals(1_000, multi.getResults().size());
         create(zk, "/lock", 100_000, CreateMode.EPHEMERAL);
     }
@@ -156,7 +156,7 @@ class FullHeapIT {
         try (Server server = Server.start(distribution, directory, heap);
                 Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
             server.process().awaitLine("Data limit reached");
-            assertThrows(OperationTimeoutException.class, () -> create(client.zk(), "/new", 0, CreateMode.PERSISTENT));
+            assertThrows(APIErrorException.class, () -> create(client.zk(), "/new", 0, CreateMode.PERSISTENT));
             create(client.zk(), "/lock", 0, CreateMode.EPHEMERAL);
             client.zk().delete("/n499", -1);
         }
@@ -182,7 +182,7 @@ class FullHeapIT {
                 create(zk, prefix + count, bytes, CreateMode.PERSISTENT);
                 count++;
             }
-        } catch (OperationTimeoutException full) {
+        } catch (APIErrorException full) {
             return count;
         }
     }

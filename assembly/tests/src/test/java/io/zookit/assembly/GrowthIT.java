@@ -25,7 +25,7 @@ import javax.management.remote.JMXServiceURL;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
-import org.apache.zookeeper.KeeperException.OperationTimeoutException;
+import org.apache.zookeeper.KeeperException.APIErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -333,7 +333,7 @@ class GrowthIT {
                 zk.multi(filling.batch(batches));
                 batches++;
             }
-        } catch (OperationTimeoutException full) {
+        } catch (APIErrorException full) {
             assertTrue(batches > 3, "only " + batches + " batches fit");
         }
     }

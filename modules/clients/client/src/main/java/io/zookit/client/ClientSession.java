@@ -406,7 +406,14 @@ final class ClientSession {
         }
     }
 
+    /**
+     * Converts an error number. A Zookit leader refuses a write at its data limit with API_ERROR. A Zookit member sends
+     * this client OPERATION_TIMEOUT instead, but an Apache ZooKeeper member passes the leader's code on.
+     */
     static ErrorCode codeOf(int number) {
+        if (number == ErrorCode.API_ERROR.code()) {
+            return ErrorCode.OPERATION_TIMEOUT;
+        }
         for (ErrorCode code : ErrorCode.values()) {
             if (code.code() == number) {
                 return code;

@@ -262,15 +262,21 @@ final class NetworkKeys {
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
                     "The maximum heap for znodes and sessions. A write that adds more fails with"
-                            + " OperationTimeout (-7). The smallest limit among the voters applies; -1 means 40% of"
+                            + " APIError (-100). The smallest limit among the voters applies; -1 means 40% of"
                             + " the heap, and 0 no limit."),
             prefixed(
                     "limits.freeSpaceFloorBytes",
                     number(0, Long.MAX_VALUE, "bytes"),
                     134_217_728,
-                    "The free disk space below which writes fail with OperationTimeout (-7). Reads, deletes"
+                    "The free disk space below which writes fail with APIError (-100). Reads, deletes"
                             + " and closing sessions still work; 0 disables the check. If it is not set, the floor is"
                             + " twice the snapshot size, between 16 MB and this default."),
+            prefixed(
+                    "limits.refuseWithOperationTimeout",
+                    OWN_SWITCH,
+                    false,
+                    "Refuses writes at the data limit and at low disk space with OperationTimeout (-7) instead of"
+                            + " APIError (-100). Clients then retry them, but Curator can lose its session."),
             prefixed(
                     "limits.path.N",
                     text("requests per second, then a path"),

@@ -29,12 +29,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class DataLimit {
-    /**
-     * The error code for a write that exceeds the limit; the same code is used when the disk is full. QUOTA_EXCEEDED
-     * would be more precise, but older Java clients and kazoo 2.8 do not know that code and fail when they receive it.
-     */
-    public static final ErrorCode ERROR = ErrorCode.OPERATION_TIMEOUT;
-
     /** The heap for a session without its connection: its entries in the session table, the expiry queue and the leader's table of owners. */
     private static final int SESSION_BYTES = 512;
 
@@ -42,6 +36,7 @@ public final class DataLimit {
 
     private final LimitListener listener;
     private Budget[] budgets = {};
+    private ErrorCode error = CapacityError.DEFAULT;
 
     /**
      * The limit of one server.
@@ -77,6 +72,11 @@ public final class DataLimit {
     /** Replaces the budgets. The data must fit into each of them. */
     public void budgets(List<Budget> all) {
         budgets = all.stream().distinct().toArray(Budget[]::new);
+    }
+
+    /** Sets the code with which a write fails above the limit. */
+    public void error(ErrorCode code) {
+        error = code;
     }
 
     /** Returns the heap that a tree and a number of sessions take. */
@@ -141,9 +141,9 @@ public final class DataLimit {
      * Returns the rejection of a transaction. For a multi, the error is attributed to the first operation that can add
      * data instead of to the whole request, because some clients cannot decode a multi response without results.
      */
-    private static Txn rejection(Txn txn) {
+    private Txn rejection(Txn txn) {
         if (!(txn instanceof Txn.Multi multi)) {
-            return Rejection.of(ERROR);
+            return Rejection.of(error);
         }
         List<Txn> parts = new ArrayList<>(multi.parts().size());
         boolean failed = false;
@@ -152,7 +152,7 @@ public final class DataLimit {
                 parts.add(Rejection.of(ErrorCode.RUNTIME_INCONSISTENCY));
             } else {
                 failed = mayGrow(part);
-                parts.add(failed ? Rejection.of(ERROR) : part);
+                parts.add(failed ? Rejection.of(error) : part);
             }
         }
         return new Txn.Multi(List.copyOf(parts));

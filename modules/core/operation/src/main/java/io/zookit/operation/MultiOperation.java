@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * The multi operation, which applies several writes atomically under one zxid.
@@ -167,12 +168,25 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
     /** Returns a refusal whose response reports the given error for the multi's first ephemeral create. */
     @Override
     public Refusal refusal(Multi request, ErrorCode reason) {
+        return refusal(request, reason, Part::makesEphemeral);
+    }
+
+    /**
+     * Returns a refusal whose response reports the given error for the first part that may add data. The C client
+     * aborts its process if the response to a multi has no results.
+     */
+    @Override
+    public Refusal growthRefusal(Multi request, ErrorCode reason) {
+        return refusal(request, reason, Part::grows);
+    }
+
+    private Refusal refusal(Multi request, ErrorCode reason, Predicate<Part<?>> refused) {
         return Refusal.inBody(code(), reply -> {
             ErrorCode error = ErrorCode.OK;
             for (Part<?> part : request.parts()) {
                 if (error != ErrorCode.OK) {
                     error = ErrorCode.RUNTIME_INCONSISTENCY;
-                } else if (part.makesEphemeral()) {
+                } else if (refused.test(part)) {
                     error = reason;
                 }
                 MultiHeader.writeError(reply, error);

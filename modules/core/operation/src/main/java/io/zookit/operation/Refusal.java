@@ -38,12 +38,14 @@ public final class Refusal implements ReadOperation<RequestBody> {
         return new Refusal(code, ErrorCode.OK, body, false);
     }
 
-    /**
-     * Returns a refusal with an error in the response header that also closes the connection, so that the client moves
-     * to another server.
-     */
+    /** Returns a refusal with an error in the response header that also closes the connection. */
     public static Refusal andClose(OpCode code, ErrorCode error) {
-        return new Refusal(code, error, reply -> {}, true);
+        return new Refusal(code, error).andClose();
+    }
+
+    /** Returns a copy that also closes the connection, so that the client moves to another server. */
+    public Refusal andClose() {
+        return new Refusal(code, error, body, true);
     }
 
     @Override

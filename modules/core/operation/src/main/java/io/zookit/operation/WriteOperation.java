@@ -43,6 +43,11 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
         return new Refusal(code(), reason);
     }
 
+    /** Returns the refusal for a request that is not allowed to {@linkplain #grows add data}. */
+    default Refusal growthRefusal(R request, ErrorCode reason) {
+        return new Refusal(code(), reason);
+    }
+
     /**
      * Writes the response body after the transaction has been applied.
      *

@@ -63,6 +63,11 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         return body == null ? refused(reason) : refused(operation.refusal(body, reason));
     }
 
+    /** Returns the refusal for this request if it is not allowed to {@linkplain #grows add data}. */
+    public Refusal growthRefusal(ErrorCode reason) {
+        return body == null ? new Refusal(code(), reason) : operation.growthRefusal(body, reason);
+    }
+
     /** Writes the response body with {@link WriteOperation#writeReply(Txn, Outcome, JuteWriter)}. */
     public void writeReply(Txn txn, Outcome outcome, JuteWriter reply) {
         if (body != null) {

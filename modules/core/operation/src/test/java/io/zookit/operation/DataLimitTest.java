@@ -105,7 +105,7 @@ class DataLimitTest {
     @Test
     void writesInFlightCount() {
         assertTrue(propose(create("/a", 600_000)) instanceof Txn.Create);
-        assertEquals(new Txn.Rejected(-7), propose(create("/b", 600_000)));
+        assertEquals(new Txn.Rejected(-100), propose(create("/b", 600_000)));
         propose(delete("/a"));
         assertTrue(propose(create("/b", 600_000)) instanceof Txn.Create);
     }
@@ -114,7 +114,7 @@ class DataLimitTest {
     void aRefusedMultiHasAResultForEachPart() {
         Txn check = new Txn.Check("/", 0);
         Txn decided = propose(new Txn.Multi(List.of(check, create("/a", 600_000), create("/b", 600_000))));
-        assertEquals(new Txn.Multi(List.of(check, new Txn.Rejected(-7), new Txn.Rejected(-2))), decided);
+        assertEquals(new Txn.Multi(List.of(check, new Txn.Rejected(-100), new Txn.Rejected(-2))), decided);
         assertEquals(tree.digest(), pending.digest());
     }
 

@@ -223,6 +223,7 @@ final class StagesBuilder {
         attributes = new MemberAttributes(ensemble == null ? own -> {} : ensemble::publishAttributes);
         extensions = new ExtensionSupport(parts.extensions(), options.frameBytesMax(), server.role(), attributes);
         dataLimit = new DataLimit(violations);
+        dataLimit.error(limits.capacityError());
         VoterBudgets.connect(limits.sizes().heap(), attributes, dataLimit);
         inFlight = new BytesInFlight(limits.largeRequestBytes(), options.bytesInFlightMax());
         LogGrowthCounter logGrowth = new LogGrowthCounter(recovered.replayed(), recovered.replayedBytes());

@@ -3,6 +3,7 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.RateLine;
+import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
@@ -166,7 +167,8 @@ final class PipelineSettings {
                         rates(config, RateLine.PATHS),
                         rates(config, RateLine.USERS),
                         config.flag("limits.enforceRates")),
-                sizes(config));
+                sizes(config),
+                config.flag("limits.refuseWithOperationTimeout") ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.API_ERROR);
     }
 
     /** Returns the size limits. By default, one connection may use half of the memory for watches. */

@@ -218,9 +218,9 @@ class KeeperOperationsTest {
         client.raw.create("/zookeeper/quota/a/zookeeper_stats", "count=0,bytes=0", 0);
         assertEquals(-125, client.call(502, create("/a/new")).error());
         List<Object> large = create("/large", "x".repeat(300_000), Permissions.ALL);
-        assertEquals(-7, client.call(502, large).error());
+        assertEquals(-100, client.call(502, large).error());
         assertEquals(
-                hex(-1, false, 0, 0, -1, false, -7, -7, -1, false, -2, -2),
+                hex(-1, false, 0, 0, -1, false, -100, -100, -1, false, -2, -2),
                 client.parts(OpCode.MULTI, part(503, "/a/b", 100), part(502, large), part(501, "/none", -1)));
         assertTrue(exists("/a/b/c"));
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What happens to clients who want more than they may have. */
 class LimitsTest {
     private static final int EXCEEDED = ErrorCode.QUOTA_EXCEEDED.code();
-    private static final int REFUSED = ErrorCode.OPERATION_TIMEOUT.code();
+    private static final int REFUSED = ErrorCode.API_ERROR.code();
     private static final int CONTAINER = 4;
     private static final int EPHEMERAL = 1;
 

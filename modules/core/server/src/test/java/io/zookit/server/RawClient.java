@@ -60,8 +60,13 @@ final class RawClient implements AutoCloseable {
 
     /** Sends a connect request and reads the answer. */
     ConnectResponse handshake(long lastZxidSeen, int timeoutMillis, long sessionId, byte[] password) {
+        return handshake(0, lastZxidSeen, timeoutMillis, sessionId, password);
+    }
+
+    ConnectResponse handshake(
+            int protocolVersion, long lastZxidSeen, int timeoutMillis, long sessionId, byte[] password) {
         send(writer -> {
-            writer.writeInt(0);
+            writer.writeInt(protocolVersion);
             writer.writeLong(lastZxidSeen);
             writer.writeInt(timeoutMillis);
             writer.writeLong(sessionId);

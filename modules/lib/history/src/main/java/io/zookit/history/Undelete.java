@@ -167,6 +167,7 @@ public final class Undelete {
                     HistoryException.Reason.REJECTED,
                     "Cannot restore " + znode.path() + ": " + code + " (" + response.error() + "). "
                             + (code == ErrorCode.NO_AUTH ? "Use the superuser's credentials. " : "")
+                            + (code == ErrorCode.API_ERROR ? "The data limit is reached, or disk space is low. " : "")
                             + "The znodes created so far remain, and the undelete can be repeated.");
         }
     }

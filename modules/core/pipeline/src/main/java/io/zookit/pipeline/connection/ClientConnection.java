@@ -11,6 +11,7 @@ import io.zookit.session.Session;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.watch.WatchEventType;
+import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayDeque;
@@ -243,6 +244,11 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns whether the connect request has been handled. The session may not be established yet. */
     public boolean hasRequestedSession() {
         return requestedSession;
+    }
+
+    /** Returns whether the connect request came from Zookit's client. */
+    public boolean isZookitClient() {
+        return (protocolVersion & ChangesRequest.ABILITY) != 0;
     }
 
     /** Returns whether the client has requested an administrative session. */

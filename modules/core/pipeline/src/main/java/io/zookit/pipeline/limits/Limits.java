@@ -1,5 +1,7 @@
 package io.zookit.pipeline.limits;
 
+import io.zookit.model.ErrorCode;
+import io.zookit.operation.CapacityError;
 import java.util.Set;
 
 /**
@@ -19,6 +21,7 @@ import java.util.Set;
  * @param connections the rate limit for connect requests
  * @param rates the request rate limits per path and per user
  * @param sizes the limits for watch memory and for multiRead
+ * @param capacityError the code of a write that is refused because of the data limit or low disk space
  */
 public record Limits(
         Set<String> requiredSchemes,
@@ -31,7 +34,8 @@ public record Limits(
         FreeSpaceFloor freeSpace,
         ConnectionRate connections,
         RateRules rates,
-        SizeLimits sizes) {
+        SizeLimits sizes,
+        ErrorCode capacityError) {
     /**
      * The length up to which a request counts as small. The number of slots in the request ring buffer sufficiently
      * bounds the memory of small requests, so they need no byte limit.
@@ -61,7 +65,8 @@ public record Limits(
                 freeSpace,
                 connections,
                 rates,
-                SizeLimits.NONE);
+                SizeLimits.NONE,
+                CapacityError.DEFAULT);
     }
 
     /** Returns a configuration in which all of these limits are disabled. */

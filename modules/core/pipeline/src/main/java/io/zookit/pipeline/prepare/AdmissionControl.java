@@ -3,6 +3,7 @@ package io.zookit.pipeline.prepare;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
+import io.zookit.operation.CapacityError;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.operation.Refusal;
@@ -33,6 +34,7 @@ public final class AdmissionControl {
     private final long waitNanosMax;
     private final Staleness staleness;
     private final boolean drops;
+    private final ErrorCode capacityError;
     private final DiskSpaceMonitor diskSpace;
     private final boolean inEnsemble;
     private final LimitListener listener;
@@ -56,6 +58,7 @@ public final class AdmissionControl {
                 limits.waitMillisMax() == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limits.waitMillisMax());
         this.staleness = limits.staleness();
         this.drops = staleness.drops();
+        this.capacityError = limits.capacityError();
         this.diskSpace = diskSpace;
         this.inEnsemble = inEnsemble;
         this.listener = listener;
@@ -90,7 +93,7 @@ public final class AdmissionControl {
             listener.exceeded(
                     Limit.FREE_SPACE,
                     () -> connection.peer().remoteAddress() + ": a write was refused, because the disk is nearly full");
-            return request.refused(diskFull(connection, request.code()));
+            return request.refused(diskFull(connection, write));
         }
         return rates.refuses(request.body(), connection.identities(), nowNanos)
                 ? request.refused(ErrorCode.THROTTLED_OP)
@@ -144,19 +147,17 @@ public final class AdmissionControl {
     /**
      * Returns the rejection for a write when disk space is low.
      *
-     * <p>The error is OPERATION_TIMEOUT, because every client library supports it and either retries, as Curator and
-     * kazoo do, or reports it to the application. THROTTLED_OP would crash the connection thread of kazoo.
-     *
      * <p>An error alone does not disturb reads and watches. However, a client moves to another server, which may have
      * space, only when its connection is closed. The connection is therefore also closed in an ensemble, unless the
      * session is local and would not survive the change of server.
      */
-    private Refusal diskFull(ClientConnection connection, OpCode code) {
+    private Refusal diskFull(ClientConnection connection, WriteRequest<?> write) {
         Session<ClientConnection> session = connection.session();
         boolean canMove = inEnsemble && session != null && !session.isLocal();
-        return canMove
-                ? Refusal.andClose(code, ErrorCode.OPERATION_TIMEOUT)
-                : new Refusal(code, ErrorCode.OPERATION_TIMEOUT);
+        Refusal refusal = connection.isZookitClient()
+                ? new Refusal(write.code(), CapacityError.RETRIED)
+                : write.growthRefusal(capacityError);
+        return canMove ? refusal.andClose() : refusal;
     }
 
     /**

@@ -8,6 +8,7 @@ import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.monitoring.usage.UsageSamples;
 import io.zookit.operation.AccessControl;
+import io.zookit.operation.CapacityError;
 import io.zookit.operation.Limit;
 import io.zookit.operation.ReadContext;
 import io.zookit.operation.ReadRequest;
@@ -344,11 +345,12 @@ public final class ResponseSequencer {
             done(request);
             return;
         }
+        Outcome reported = connection.isZookitClient() ? CapacityError.asRetried(outcome) : outcome;
         replies.reply(connection, request.xid(), state.tree().lastZxid(), writer -> {
-            if (outcome.error() == ErrorCode.OK) {
-                request.writeReply(txn, outcome, writer);
+            if (reported.error() == ErrorCode.OK) {
+                request.writeReply(txn, reported, writer);
             }
-            return outcome.error();
+            return reported.error();
         });
         if (txn instanceof Txn.CloseSession) {
             replies.close(connection);
