@@ -16,6 +16,8 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands {@code move-leader}, {@code drain} and {@code member} of {@code zkTool.sh}, under write load. */
 @Timeout(600)
@@ -133,6 +135,31 @@ class SteeringIT {
                 ledger.stop(ensemble);
                 ensemble.assertHolds(ledger, "after the changes");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatHasNotCaughtUpReplacesADeadVoter(boolean isObserver) throws Exception {
+        try (Ensemble ensemble = ensemble(4).with("reconfigEnabled=true")) {
+            for (int id = 1; id <= 3; id++) {
+                start(ensemble, id, 3);
+            }
+            ensemble.awaitAll();
+            Member fourth = ensemble.member(4);
+            String servers = ensemble.connectStringWithout(fourth);
+            String line = fourth.line("participant", fourth.clientPort());
+            if (isObserver) {
+                tool("member", "add", servers, line, "--timeout", "1").expect(1, "remains an observer");
+            }
+            ensemble.member(1).kill();
+            ensemble.awaitAll();
+            if (!isObserver) {
+                tool("member", "add", servers, line, "--timeout", "1").expect(1, "is not a member");
+            }
+            start(ensemble, 4, 4);
+            tool("member", "add", servers, line).expect(0, "Added server 4 as a voter", "3 of 4 voters are serving");
+            tool("member", "remove", servers, "1").expect(0, "3 of 3 voters are serving");
         }
     }
 

@@ -82,17 +82,31 @@ final class EnsembleAccess {
 
     /** Returns the status, including a server that is not a member yet. */
     EnsembleStatus statusWith(Endpoint other) throws InterruptedException {
-        return collector.collect(
-                Stream.concat(servers.stream(), Stream.of(other)).distinct().toList());
+        return collector.collect(serversWith(other));
+    }
+
+    private List<Endpoint> serversWith(Endpoint other) {
+        return Stream.concat(servers.stream(), Stream.of(other)).distinct().toList();
     }
 
     /**
      * Collects the status repeatedly until it meets a condition or the timeout elapses, and returns the last status.
      */
     EnsembleStatus await(Duration timeout, Predicate<EnsembleStatus> condition) throws InterruptedException {
+        return await(servers, timeout, condition);
+    }
+
+    /** Like {@link #await}, including a server that is not a member yet. */
+    EnsembleStatus awaitWith(Endpoint other, Duration timeout, Predicate<EnsembleStatus> condition)
+            throws InterruptedException {
+        return await(serversWith(other), timeout, condition);
+    }
+
+    private EnsembleStatus await(List<Endpoint> queried, Duration timeout, Predicate<EnsembleStatus> condition)
+            throws InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (true) {
-            EnsembleStatus status = status();
+            EnsembleStatus status = collector.collect(queried);
             if (condition.test(status) || System.nanoTime() - deadlineNanos >= 0) {
                 return status;
             }

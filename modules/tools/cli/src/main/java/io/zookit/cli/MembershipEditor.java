@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -37,8 +38,8 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
      */
     void add(ServerLine line, UnaryOperator<EnsembleConfig> grouping, boolean replace) throws InterruptedException {
         long id = line.id();
-        EnsembleStatus status = ensemble.statusWith(
-                line.clientAddress().or(line::secureClientAddress).orElseThrow());
+        Endpoint address = line.clientAddress().or(line::secureClientAddress).orElseThrow();
+        EnsembleStatus status = ensemble.statusWith(address);
         EnsembleConfig config = config(status);
         ServerLine existing = config.servers().get(id);
         // Compute the new membership first, so that a missing group is reported before anything is changed.
@@ -46,6 +47,10 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         if (existing == null && line.voter() && hasCaughtUp(status, id)) {
             // The server already follows the leader as a non-voter and has caught up, so add it as a voter directly.
             finish(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
+            return;
+        }
+        if (existing == null && line.voter() && isNeededForQuorum(status, result, id)) {
+            finish(addAsVoter(status, line, address, result));
             return;
         }
         if (existing == null) {
@@ -96,7 +101,52 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                         + " Run \"member promote\" when it is ready, or \"member remove\".");
             }
         }
-        return apply(status, promoted(status, id, grouping), "Promoted server " + id + " to a voter.");
+        EnsembleConfig result = promoted(status, id, grouping);
+        Endpoint address = status.member(id).map(Member::address).orElse(null);
+        if (address != null && isNeededForQuorum(status, result, id)) {
+            ServerLine line = line(status, id).withVote(true);
+            String removed = "Removed observer " + id + " so that it can rejoin as a follower.";
+            return addAsVoter(apply(status, config(status).without(id), removed), line, address, result);
+        }
+        return apply(status, result, "Promoted server " + id + " to a voter.");
+    }
+
+    /**
+     * Returns whether a new membership has a serving quorum only together with a new voter, as when it replaces a dead
+     * one. That voter must acknowledge its own addition, which an observer cannot do.
+     */
+    private static boolean isNeededForQuorum(EnsembleStatus status, EnsembleConfig next, long id) {
+        Set<Long> serving = new HashSet<>(status.serving());
+        serving.remove(id);
+        boolean othersSuffice = next.faultTolerance(serving).isPresent();
+        serving.add(id);
+        return !othersSuffice && next.faultTolerance(serving).isPresent();
+    }
+
+    /** Waits until a server that is not a member has caught up as a follower without a vote, and makes it a voter. */
+    private EnsembleStatus addAsVoter(EnsembleStatus before, ServerLine line, Endpoint address, EnsembleConfig result)
+            throws InterruptedException {
+        long id = line.id();
+        out.println("Waiting for server " + id + " to catch up. The new membership needs it for a quorum.");
+        out.flush();
+        Predicate<EnsembleStatus> ready = now -> force ? follows(now, id) : follows(now, id) && hasCaughtUp(now, id);
+        EnsembleStatus status = ensemble.awaitWith(address, timeout, ready);
+        if (!ready.test(status)) {
+            throw refusal("Server " + id + " has not caught up within " + timeout.toSeconds()
+                    + " s and is not a member. " + String.join(" ", status.problems())
+                    + " Run \"member add '" + line + "'\" when it is ready.");
+        }
+        if (config(status).version() != config(before).version()) {
+            throw refusal("The membership has changed meanwhile, and server " + id
+                    + " was not added. Run \"member add '" + line + "'\".");
+        }
+        return apply(status, result, "Added server " + id + " as a voter.");
+    }
+
+    private static boolean follows(EnsembleStatus status, long id) {
+        return status.member(id)
+                .filter(member -> "follower".equals(member.report().text(Field.ROLE)))
+                .isPresent();
     }
 
     private EnsembleConfig promoted(EnsembleStatus status, long id, UnaryOperator<EnsembleConfig> grouping) {
