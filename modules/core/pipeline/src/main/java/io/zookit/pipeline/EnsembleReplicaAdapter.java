@@ -13,6 +13,7 @@ import io.zookit.pipeline.role.ConfigNodeUpdater;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.RoleTransitions;
 import io.zookit.pipeline.role.StateReloader;
+import io.zookit.pipeline.schedule.BackgroundTasks;
 import io.zookit.pipeline.schedule.InlineDispatchPolicy;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.schedule.StateTaskQueue;
@@ -58,6 +59,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     private final ConsensusMetrics metrics;
     private final ClientPort clients;
     private final Workers workers;
+    private final BackgroundTasks bookkeeping;
     private final FatalErrorHandler fatal;
 
     private Role role = Role.LOOKING;
@@ -65,10 +67,13 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     /** Set by {@link #sessionFencingEnabled} for the next role. */
     private OptionalLong previousEpoch = OptionalLong.empty();
     /**
-     * The newest zxid sent to the log. It may be too high after the log is truncated, which is harmless because later
+     * The newest zxid sent to the log. It may be too high after the log is replaced, which is harmless because later
      * transactions have a newer epoch.
      */
     private long loggedZxid;
+
+    /** The number of transactions that {@link #logDeferred} has delivered and {@link #log} has not received yet. */
+    private int deferred;
 
     private volatile boolean closed;
 
@@ -121,6 +126,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         this.metrics = metrics;
         this.clients = clients;
         this.workers = workers;
+        this.bookkeeping = new BackgroundTasks(workers, "bookkeeping");
         this.fatal = fatal;
         this.loggedZxid = lastZxid;
         snapshots.suspend();
@@ -168,10 +174,24 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     }
 
     @Override
-    public void log(long zxid, byte[] record) {
+    public void logDeferred(long zxid, byte[] record) {
+        deferred++;
+        received(zxid, record);
+    }
+
+    private void received(long zxid, byte[] record) {
         loggedZxid = zxid;
         if (role != Role.LEADING) {
             tasks.add(() -> forwarder.logged(zxid, record));
+        }
+    }
+
+    @Override
+    public void log(long zxid, byte[] record) {
+        if (deferred > 0) {
+            deferred--;
+        } else {
+            received(zxid, record);
         }
         log.publishNow(zxid, record);
         if (!dispatch.reportsCycleEnd()) {
@@ -190,6 +210,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     }
 
     @Override
+    public void inBackground(Runnable work) {
+        bookkeeping.add(work);
+    }
+
+    /** Waits for the task that is writing to the storage, and starts no further one. */
+    void stopBookkeeping() {
+        bookkeeping.close();
+    }
+
+    @Override
     public void committed(long zxid) {
         long transactions = zxid - commit.committedZxid();
         commit.reached(zxid);
@@ -199,6 +229,12 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     @Override
     public void reload() {
         tasks.addAndSchedule(reloader::reload);
+    }
+
+    @Override
+    public void truncated(long lastZxid) {
+        loggedZxid = lastZxid;
+        tasks.addAndSchedule(() -> reloader.truncated(lastZxid));
     }
 
     @Override

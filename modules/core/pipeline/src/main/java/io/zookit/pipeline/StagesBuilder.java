@@ -149,6 +149,8 @@ final class StagesBuilder {
     private final @Nullable MemberController controller;
     private final ExtensionSupport extensions;
     private final DataLimit dataLimit;
+    private final ConfigNodeUpdater configNode;
+    private final VoterBudgets voterBudgets;
     private final HeapMonitor heap;
     private final DecodeStage decode;
     private final HandshakeTimeouts handshakes;
@@ -224,7 +226,6 @@ final class StagesBuilder {
         extensions = new ExtensionSupport(parts.extensions(), options.frameBytesMax(), server.role(), attributes);
         dataLimit = new DataLimit(violations);
         dataLimit.error(limits.capacityError());
-        VoterBudgets.connect(limits.sizes().heap(), attributes, dataLimit);
         inFlight = new BytesInFlight(limits.largeRequestBytes(), options.bytesInFlightMax());
         LogGrowthCounter logGrowth = new LogGrowthCounter(recovered.replayed(), recovered.replayedBytes());
         diskSpace =
@@ -280,6 +281,10 @@ final class StagesBuilder {
         watermark = new IngressWatermark(ring);
 
         // PROPOSE.
+        configNode = new ConfigNodeUpdater(state, proposals, clock);
+        voterBudgets = new VoterBudgets(
+                server, options.description().machine().serverId(), attributes, dataLimit, configNode::text);
+        voterBudgets.own(limits.sizes().heap());
         txnFactory = new TxnFactory(
                 state,
                 access,
@@ -302,6 +307,7 @@ final class StagesBuilder {
                 parts.storage(),
                 logGrowth,
                 log::requestRoll,
+                log::syncedZxid,
                 executor::schedule,
                 ensemble == null ? () -> {} : ensemble::snapshotTaken,
                 parts.workers(),
@@ -378,7 +384,7 @@ final class StagesBuilder {
             FatalErrorHandler fatal) {
         ReplicaState state = server.state();
         ServerRole role = server.role();
-        RequestForwarder forwarder = new RequestForwarder(server, consensus, proposals, responses);
+        RequestForwarder forwarder = new RequestForwarder(server, consensus, proposals, responses, parts.sessionIds());
         LeaderRequestHandler leader = new LeaderRequestHandler(
                 server,
                 consensus,
@@ -407,7 +413,6 @@ final class StagesBuilder {
         ApplyStage apply = apply(sessions, moves::applied);
 
         ReadOnlyMode readOnly = new ReadOnlyMode(role, options.ensemble().readOnlyAfterMillis());
-        ConfigNodeUpdater configNode = new ConfigNodeUpdater(state, proposals, parts.clock());
         RoleTransitions roles = new RoleTransitions(
                 server,
                 accept.connections(),
@@ -457,6 +462,7 @@ final class StagesBuilder {
                 sessionExpiry(sessions),
                 reaper,
                 readOnly,
+                voterBudgets,
                 handshakes,
                 authTimeouts(),
                 commandResponses(),
@@ -475,7 +481,8 @@ final class StagesBuilder {
                                 configNode,
                                 elections,
                                 Objects.requireNonNull(controller),
-                                attributes)),
+                                attributes,
+                                voterBudgets)),
                 new StateView(state, () -> forwarder.waiting() + moves.waiting(), roles::sinceMillis));
     }
 

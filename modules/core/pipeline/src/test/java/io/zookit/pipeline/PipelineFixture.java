@@ -131,7 +131,7 @@ public final class PipelineFixture {
         proposals = new OutstandingProposals(server, 100, new LogGrowthCounter(0, 0), 0);
         propose = new ProposeStage(server, consensus, proposals, false, new RecordRing(0));
         txnFactory = new TxnFactory(state, access, limits, dataLimit, false, 1 << 20, consensus::changeMembers);
-        forwarder = new RequestForwarder(server, consensus, proposals, responses);
+        forwarder = new RequestForwarder(server, consensus, proposals, responses, ids);
         leader = new LeaderRequestHandler(
                 server, consensus, proposals, propose, txnFactory, replies, expiry, ids, scope, new Operations());
         WritePath leaderWrites =

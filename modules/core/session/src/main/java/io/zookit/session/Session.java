@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session<C> {
     private final long id;
     private int timeoutMillis;
+    private int loggedTimeoutMillis;
     private boolean local;
     private boolean closing;
     private @Nullable C connection;
@@ -22,6 +23,7 @@ public final class Session<C> {
         Check.state(id != 0, "0 is the id of no session");
         this.id = id;
         this.timeoutMillis = timeoutMillis;
+        this.loggedTimeoutMillis = timeoutMillis;
         this.local = local;
     }
 
@@ -60,6 +62,16 @@ public final class Session<C> {
         timeoutMillis = negotiated;
     }
 
+    /** Returns the timeout that the log records, which is the same on every server and survives a restart. */
+    public int loggedTimeoutMillis() {
+        return loggedTimeoutMillis;
+    }
+
+    /** Records the timeout of an applied createSession transaction. */
+    public void loggedTimeoutMillis(int logged) {
+        loggedTimeoutMillis = logged;
+    }
+
     /**
      * Returns whether this is a local session. A local session exists on one server only, is created and closed without
      * a transaction, and owns no ephemeral znodes.
@@ -68,9 +80,14 @@ public final class Session<C> {
         return local;
     }
 
-    /** Upgrades this session to a global one, once its creation has been proposed. The upgrade is permanent. */
+    /** Upgrades this session to a global one, once its creation has been proposed. */
     public void becomeGlobal() {
         local = false;
+    }
+
+    /** Reverts an upgrade whose transaction will never be committed. */
+    public void becomeLocal() {
+        local = true;
     }
 
     /**

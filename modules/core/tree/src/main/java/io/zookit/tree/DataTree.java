@@ -114,6 +114,11 @@ public final class DataTree {
         return znodes.heapBytes(layout);
     }
 
+    /** Returns the part of {@link #heapBytes} that is not due to ephemeral and container znodes. Takes constant time. */
+    public long persistentHeapBytes(HeapLayout layout) {
+        return znodes.heapBytes(layout) - znodes.transientUsage.bytes(layout);
+    }
+
     /** Returns the number of ephemeral znodes. */
     public int ephemeralCount() {
         return znodes.owners.ephemeralCount();

@@ -73,7 +73,7 @@ final class ActiveMembers {
      */
     void snapshotTaken() {
         if (settings.zab().reconfigEnabled()) {
-            bridge.store(stored::settle);
+            bridge.storeSnapshotZxid(ValueWriter.Value.SETTLED_MEMBERSHIP, stored::settle);
         }
     }
 

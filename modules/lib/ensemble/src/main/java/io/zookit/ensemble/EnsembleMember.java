@@ -156,11 +156,11 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /**
      * Returns whether received packets are being buffered because the log is being truncated or replaced, or because
-     * the log queue is full.
+     * the disk is too far behind.
      */
     public boolean keepsReceived() {
         Running now = running;
-        return now != null && (now.node().keepsReceived() || now.bridge().isHeldUp());
+        return now != null && now.node().keepsReceived();
     }
 
     /** Returns whether a zxid is the last one appended to the log. */

@@ -7,16 +7,19 @@ import io.zookit.zab.ZabNode;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Executes the storage operations that the Zab state machine requests, in the order in which they were requested. The
- * log thread performs the appends, and runs every other operation after the appends that precede it. Completions are
+ * log thread performs the appends, and runs the other operations after the appends that precede them. Only bookkeeping
+ * that nothing waits for runs in the background ({@link ValueWriter}). Completions are
  * reported on the event loop. Used only by the event loop, unless a method states otherwise.
  */
 final class StorageBridge {
     private final EnsembleReplica replica;
     private final Storage storage;
     private final StoredHistory history;
+    private final ValueWriter values;
     private final Executor loop;
     private final Consumer<Consumer<ZabNode>> toNode;
 
@@ -24,6 +27,9 @@ final class StorageBridge {
      * Operations that do not fit in the log queue. They wait here so that a stalled disk does not block the event loop.
      */
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+
+    /** The last zxid that the latest truncation kept, or 0 if it kept nothing. */
+    private long keptZxid;
 
     /** The event for the node once the replica has rebuilt its state. */
     private Consumer<ZabNode> afterReload = ZabNode::stateReloaded;
@@ -37,6 +43,7 @@ final class StorageBridge {
         this.replica = replica;
         this.storage = replica.storage();
         this.history = history;
+        this.values = new ValueWriter(work -> replica.inBackground(guarded(work)));
         this.loop = loop;
         this.toNode = toNode;
     }
@@ -45,6 +52,7 @@ final class StorageBridge {
         if (isFree()) {
             replica.log(zxid, record);
         } else {
+            replica.logDeferred(zxid, record);
             waiting.add(() -> replica.log(zxid, record));
         }
     }
@@ -53,10 +61,7 @@ final class StorageBridge {
         return waiting.isEmpty() && replica.hasLogRoom();
     }
 
-    /**
-     * Returns whether operations are waiting for capacity in the log queue. The connections to other servers must then
-     * limit how much they read.
-     */
+    /** Returns whether operations are waiting for capacity in the log queue. */
     boolean isHeldUp() {
         return !waiting.isEmpty();
     }
@@ -74,29 +79,47 @@ final class StorageBridge {
     }
 
     void saveEpochs(long acceptedEpoch, long currentEpoch) {
-        onLogThread(() -> {
+        store(() -> {
             history.saveEpochs(acceptedEpoch, currentEpoch);
             report(node -> node.epochsSaved(acceptedEpoch, currentEpoch));
         });
     }
 
     void saveUnsynced(Unsynced unsynced) {
-        onLogThread(() -> {
+        store(() -> {
             history.saveUnsynced(unsynced);
             report(node -> node.unsyncedSaved(unsynced));
         });
     }
 
     void saveCommitted(long zxid, long origin) {
-        onLogThread(() -> history.saveCommitted(zxid, origin));
+        if (zxid == 0) {
+            // The history is about to be discarded, and the old floor must not outlive it.
+            values.cancel(ValueWriter.Value.COMMIT_FLOOR);
+            store(() -> history.saveCommitted(zxid, origin));
+            return;
+        }
+        values.writeInBackground(ValueWriter.Value.COMMIT_FLOOR, () -> {
+            history.saveCommitted(zxid, origin);
+            report(ZabNode::committedSaved);
+        });
     }
 
-    /** Runs a storage update on the log thread, after all earlier appends. */
+    /** Runs an update of the value store on the log thread, after all earlier operations. */
     void store(Runnable work) {
-        onLogThread(work);
+        onLogThread(() -> values.write(work));
+    }
+
+    /** Passes the zxid of the newest snapshot to a background update of one value, after all earlier operations. */
+    void storeSnapshotZxid(ValueWriter.Value value, LongConsumer update) {
+        onLogThread(() -> {
+            long zxid = history.newestSnapshot();
+            values.writeInBackground(value, () -> update.accept(zxid));
+        });
     }
 
     void truncate(long zxid) {
+        keptZxid = zxid;
         onLogThread(() -> {
             history.cutAfter(zxid);
             report(node -> node.truncated(zxid));
@@ -104,6 +127,7 @@ final class StorageBridge {
     }
 
     void discard() {
+        keptZxid = 0;
         onLogThread(() -> {
             history.discard();
             report(node -> node.truncated(0));
@@ -112,7 +136,11 @@ final class StorageBridge {
 
     void reload() {
         afterReload = ZabNode::stateReloaded;
-        replica.reload();
+        if (keptZxid == 0) {
+            replica.reload();
+        } else {
+            replica.truncated(keptZxid);
+        }
     }
 
     /** Notifies the node that the replica has rebuilt its state. Called on the event loop. */
@@ -148,18 +176,21 @@ final class StorageBridge {
     }
 
     private void onLogThread(Runnable work) {
-        Runnable guarded = () -> {
+        if (isFree()) {
+            replica.afterLog(guarded(work));
+        } else {
+            waiting.add(() -> replica.afterLog(guarded(work)));
+        }
+    }
+
+    private Runnable guarded(Runnable work) {
+        return () -> {
             try {
                 work.run();
             } catch (RuntimeException e) {
                 failed(e);
             }
         };
-        if (isFree()) {
-            replica.afterLog(guarded);
-        } else {
-            waiting.add(() -> replica.afterLog(guarded));
-        }
     }
 
     /** Stops the node after a storage failure, or after a bug that could corrupt the storage. Thread-safe. */

@@ -6,7 +6,6 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.zab.Membership;
 import io.zookit.zab.MembershipFormatException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +103,7 @@ public final class StoredMembership {
         if (counts != newest) {
             save(counts);
         }
-        settle();
+        settle(snapshotZxid);
         return new Recovered(counts, undecided);
     }
 
@@ -125,13 +124,12 @@ public final class StoredMembership {
     }
 
     /**
-     * Records that all membership changes up to the newest snapshot are stored, so that the next startup need not scan
-     * that part of the log. Called on the log thread after those changes were saved, or before that thread starts.
+     * Records that all membership changes up to a snapshot are stored, so that the next startup need not scan that part
+     * of the log. Call after those changes were saved.
      */
-    void settle() {
-        List<Long> snapshots = storage.snapshots().zxids();
-        if (!snapshots.isEmpty() && snapshots.get(0) > settledZxid()) {
-            storage.values().put(SETTLED, Long.toHexString(snapshots.get(0)).getBytes(StandardCharsets.US_ASCII));
+    void settle(long snapshotZxid) {
+        if (snapshotZxid > settledZxid()) {
+            storage.values().put(SETTLED, Long.toHexString(snapshotZxid).getBytes(StandardCharsets.US_ASCII));
         }
     }
 

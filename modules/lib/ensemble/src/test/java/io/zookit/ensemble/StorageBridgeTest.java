@@ -9,6 +9,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,9 @@ class StorageBridgeTest {
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("bridge"), Path.of("bridge"));
     private final List<String> logged = new ArrayList<>();
+    private final List<Long> deferred = new ArrayList<>();
+    private final List<Runnable> afterLog = new ArrayList<>();
+    private final List<Runnable> background = new ArrayList<>();
     private int room = 1;
     private final EnsembleReplica replica = (EnsembleReplica) Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -28,7 +32,18 @@ class StorageBridgeTest {
                 case "storage" -> storage;
                 case "hasLogRoom" -> room > 0;
                 case "log" -> take("record " + arguments[0]);
-                case "afterLog" -> take("work");
+                case "afterLog" -> {
+                    afterLog.add((Runnable) arguments[0]);
+                    yield take("work");
+                }
+                case "logDeferred" -> {
+                    deferred.add((Long) arguments[0]);
+                    yield null;
+                }
+                case "inBackground" -> {
+                    background.add((Runnable) arguments[0]);
+                    yield null;
+                }
                 default -> throw new AssertionError(method);
             });
     private final StorageBridge bridge =
@@ -51,11 +66,37 @@ class StorageBridgeTest {
         room = 1;
         bridge.append(4, new byte[0]);
         assertEquals(List.of("record 1"), logged);
+        assertEquals(List.of(2L, 3L, 4L), deferred, "the replica can apply them meanwhile");
         bridge.proceed();
         assertTrue(bridge.isHeldUp());
         room = 3;
         bridge.proceed();
         assertFalse(bridge.isHeldUp());
         assertEquals(List.of("record 1", "record 2", "work", "record 3", "record 4"), logged);
+    }
+
+    @Test
+    void onlyTheNewestCommitFloorIsSavedAndNotOnTheLogThread() {
+        storage.open();
+        bridge.saveCommitted(5, 7);
+        bridge.saveCommitted(6, 7);
+        assertEquals(List.of(), logged);
+        assertEquals(1, background.size());
+        background.forEach(Runnable::run);
+        assertEquals("6 7", savedFloor());
+    }
+
+    @Test
+    void aPendingCommitFloorDoesNotOutliveADiscardedHistory() {
+        storage.open();
+        bridge.saveCommitted(5, 7);
+        bridge.saveCommitted(0, 0);
+        afterLog.forEach(Runnable::run);
+        background.forEach(Runnable::run);
+        assertEquals("0 0", savedFloor());
+    }
+
+    private String savedFloor() {
+        return new String(storage.values().get("committed"), StandardCharsets.US_ASCII);
     }
 }

@@ -108,7 +108,7 @@ class StoredMembershipTest {
     @Test
     void newerSnapshotDoesNotCauseEarlierRecordsToBeRead() {
         snapshot(Zxid.of(1, 3));
-        stored.settle();
+        stored.settle(Zxid.of(1, 3));
         assertEquals(new StoredMembership.Recovered(CONFIGURED, null), stored.recover(CONFIGURED, Zxid.of(1, 3)));
     }
 

@@ -143,11 +143,21 @@ final class Assessment {
         return spare < 0 ? OptionalInt.empty() : OptionalInt.of(spare);
     }
 
+    /** Returns whether the leader reports that a voter cannot hold the data. */
+    private boolean isUndersized(Member member) {
+        Long id = member.id();
+        return id != null && leader != null && leader.report().peer(id, PeerField.UNDERSIZED) != null;
+    }
+
     EnsembleStatus status(long timeMillis) {
         List<Member> members = observations.stream().map(this::member).toList();
         OptionalInt tolerance = faultTolerance(members, Member::inQuorum);
+        if (tolerance.isPresent()) {
+            tolerance = OptionalInt.of(faultTolerance(members, member -> member.inQuorum() && !isUndersized(member))
+                    .orElse(0));
+        }
         List<String> problems = new ArrayList<>();
-        members.forEach(member -> problems.addAll(Findings.of(member, leader != null)));
+        members.forEach(member -> problems.addAll(Findings.of(member, leader != null, isUndersized(member))));
         if (config == null && members.size() == 1 && observations.get(0).hasRole("leader")) {
             problems.add("The membership could not be read. Specify the addresses of all members.");
         }

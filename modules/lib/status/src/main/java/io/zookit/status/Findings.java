@@ -15,7 +15,7 @@ final class Findings {
 
     private Findings() {}
 
-    static List<String> of(Member member, boolean hasLeader) {
+    static List<String> of(Member member, boolean hasLeader, boolean undersized) {
         MemberStatus report = member.report();
         List<String> found = new ArrayList<>();
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
@@ -46,7 +46,9 @@ final class Findings {
         }
         Long heap = report.number(Field.HEAP_HEADROOM_BYTES);
         Long limit = report.number(Field.HEAP_LIMIT_BYTES);
-        if (heap != null && limit != null && heap < limit / HEAP_HEADROOM_DIVISOR) {
+        if (undersized) {
+            found.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
+        } else if (heap != null && limit != null && heap < limit / HEAP_HEADROOM_DIVISOR) {
             found.add(heap <= 0 ? "has a full heap, so writes that add data are rejected" : "has a nearly full heap");
         }
         if (member.draining()) {

@@ -70,7 +70,9 @@ public final class MemberStatus {
         /** The bound address of the plaintext client port. */
         ADDRESS,
         /** The bound address of the TLS-only client port. */
-        SECURE_ADDRESS;
+        SECURE_ADDRESS,
+        /** Present if the peer is a voter whose data limit was already exceeded when it joined. */
+        UNDERSIZED;
 
         private String key(long id) {
             return "peer." + id + "." + name().toLowerCase(Locale.ROOT);

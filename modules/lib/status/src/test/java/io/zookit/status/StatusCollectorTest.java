@@ -105,6 +105,19 @@ class StatusCollectorTest {
         zookit("zk3:2181", serving(3, "follower"));
     }
 
+    @Test
+    void anUndersizedVoterIsReportedAndDoesNotCountTowardTheFaultTolerance() throws InterruptedException {
+        healthy();
+        zookit("zk2:2181", serving(2, "leader").peer(3, MemberStatus.PeerField.UNDERSIZED, true));
+        EnsembleStatus status = collect("zk1:2181");
+        assertEquals(EnsembleStatus.Health.DEGRADED, status.health());
+        assertEquals(0, status.faultTolerance());
+        assertEquals(
+                List.of("Server 3 has a heap that is too small for the data, and does not count toward the fault"
+                        + " tolerance."),
+                status.problems());
+    }
+
     private EnsembleStatus collect(String servers) throws InterruptedException {
         return collector.collect(Endpoint.parseAll(servers));
     }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Looking    a quorum votes for a candidate  ► Leading, Following or Observing
  * Following  the leader is lost              ► Looking
  * Observing  the leader is lost              ► Looking
- * Leading    the quorum is lost, the storage stalls, the epoch has no zxids left,
+ * Leading    the quorum is lost, a stalled disk holds up writes, the epoch has no zxids left,
  *            or another server must lead     ► Looking
  * </pre>
  * Every transition goes through {@link Core#become}. A role ignores events that do not apply to it.

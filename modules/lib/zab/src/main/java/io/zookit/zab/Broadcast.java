@@ -3,6 +3,7 @@ package io.zookit.zab;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage;
+import java.util.function.LongConsumer;
 
 /**
  * The leader's broadcast phase. Proposes the transactions of one epoch in order, and commits them in order once they
@@ -11,6 +12,7 @@ import io.zookit.wire.QuorumMessage;
 final class Broadcast implements BroadcastState {
     private final Core core;
     private final Learners learners;
+    private final LongConsumer beforeCommit;
     private long epoch;
     private boolean begun;
 
@@ -26,13 +28,9 @@ final class Broadcast implements BroadcastState {
     /** The zxid of the pending reconfiguration, or 0. */
     private long reconfigurationZxid;
 
-    /**
-     * The successor chosen by a committed reconfiguration, or {@link Membership#NO_SERVER} if this server remains the
-     * leader.
-     */
-    private long nextLeader = Membership.NO_SERVER;
-
-    Broadcast(Core core, Learners learners) {
+    /** @param beforeCommit receives the last zxid of each batch of commits, before the batch is announced */
+    Broadcast(Core core, Learners learners, LongConsumer beforeCommit) {
+        this.beforeCommit = beforeCommit;
         this.core = core;
         this.learners = learners;
         this.committedZxid = core.log.lastZxid();
@@ -73,7 +71,7 @@ final class Broadcast implements BroadcastState {
 
     /** Returns whether neither a reconfiguration nor the end of the epoch is pending. */
     boolean isSteady() {
-        return reconfigurationZxid == 0 && nextLeader == Membership.NO_SERVER && !full;
+        return reconfigurationZxid == 0 && !full;
     }
 
     /** Refuses all further proposals of this epoch. */
@@ -91,14 +89,14 @@ final class Broadcast implements BroadcastState {
         if (paused) {
             return false;
         }
-        if (begun && !full && nextLeader == Membership.NO_SERVER && Zxid.epoch(zxid) > epoch) {
+        if (begun && !full && Zxid.epoch(zxid) > epoch) {
             // The caller requests a later epoch, because restored data requires one. Record that epoch as this server's
             // accepted epoch, which forces the next leader that this server joins to choose an even higher epoch.
             core.epochs.accept(Zxid.epoch(zxid));
             core.startElection("restored data requires an epoch after " + Zxid.epoch(zxid));
             return false;
         }
-        if (!begun || full || nextLeader != Membership.NO_SERVER || Zxid.epoch(zxid) != epoch) {
+        if (!begun || full || Zxid.epoch(zxid) != epoch) {
             return false;
         }
         if (zxid != lastProposed + 1) {
@@ -149,16 +147,15 @@ final class Broadcast implements BroadcastState {
         if (!begun) {
             return;
         }
-        if (nextLeader != Membership.NO_SERVER) {
-            handOverIfDone();
-            return;
-        }
-        announce(committable());
+        long committable = committable();
+        beforeCommit.accept(committable);
+        announce(committable);
         if (reconfigurationZxid != 0 && committedZxid >= reconfigurationZxid) {
             activate();
             return;
         }
-        core.commit(committedZxid);
+        // Applying a transaction lets the replica propose another one, so a full backlog must stop that.
+        core.commit(core.log.isBacklogFull() ? Math.min(committedZxid, core.log.durableZxid()) : committedZxid);
         if (full && committedZxid == lastProposed) {
             core.startElection("the zxid counter of epoch " + epoch + " is exhausted");
         }
@@ -200,7 +197,7 @@ final class Broadcast implements BroadcastState {
     }
 
     /** Sends the learners the commits up to a zxid. */
-    private void announce(long zxid) {
+    void announce(long zxid) {
         RecentLog recent = core.log.recent();
         for (int i = recent.indexAfter(committedZxid); i < recent.size() && recent.zxid(i) <= zxid; i++) {
             boolean isLast =
@@ -273,21 +270,7 @@ final class Broadcast implements BroadcastState {
         if (leader == core.serverId()) {
             commitIfEnough();
         } else {
-            nextLeader = leader;
-            handOverIfDone();
-        }
-    }
-
-    /**
-     * Steps down in favor of the designated leader, but only after the reconfiguration is committed locally. The local
-     * commit can come later than the commit on a quorum of other servers. Waiting ensures that a local client that
-     * requested the reconfiguration gets its response before this server stops serving.
-     */
-    private void handOverIfDone() {
-        core.commit(committedZxid);
-        if (core.committedZxid() == committedZxid) {
-            core.startElectionFor(
-                    nextLeader, "a reconfiguration has designated server " + nextLeader + " as the leader");
+            core.startElectionFor(leader, "a reconfiguration has designated server " + leader + " as the leader");
         }
     }
 }

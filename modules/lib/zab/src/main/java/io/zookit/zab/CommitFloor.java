@@ -13,8 +13,8 @@ import io.zookit.model.Zxid;
  * servers.
  *
  * <p>The floor survives a restart. It is saved at the first commit and then at most once every
- * {@value #SAVE_PAUSE_MILLIS} ms, because each save costs the log thread an fsync. After a crash the floor may
- * therefore be slightly lower than before. In that case {@link HistoryOrigin} still lets the server reject a leader
+ * {@value #SAVE_PAUSE_MILLIS} ms, because each save costs two fsyncs. The saved floor never exceeds the durable
+ * log. After a crash the floor may therefore be slightly lower than before. In that case {@link HistoryOrigin} still lets the server reject a leader
  * with an unrelated history.
  */
 final class CommitFloor {
@@ -56,7 +56,7 @@ final class CommitFloor {
         return zxid;
     }
 
-    /** Raises the floor to a zxid that is committed and locally durable. */
+    /** Raises the floor to a zxid that is committed and in the log. */
     void rise(long committedZxid) {
         zxid = Math.max(zxid, committedZxid);
         saveIfDue();
@@ -86,22 +86,31 @@ final class CommitFloor {
      * with the ensemble's data, it needs the origin to prove to the other servers that they have lost their data.
      */
     private long dueMillis() {
-        boolean firstOrigin = savedOrigin == HistoryOrigin.UNKNOWN && origin() != HistoryOrigin.UNKNOWN;
+        boolean firstOrigin = savedOrigin == HistoryOrigin.UNKNOWN && durableOrigin() != HistoryOrigin.UNKNOWN;
         // Save a newly committed first client write immediately too. A history with a client write takes precedence
         // over one with only session transactions (EmptyHistoryRule), but only once the write is known to be committed.
-        boolean firstWrite = savedZxid < core.log.firstWriteZxid() && core.log.firstWriteZxid() <= zxid;
+        boolean firstWrite = savedZxid < core.log.firstWriteZxid() && core.log.firstWriteZxid() <= durableZxid();
         return firstOrigin || firstWrite ? core.nowMillis() : saveMillis;
     }
 
     private boolean isSaved() {
-        return zxid == savedZxid && origin() == savedOrigin;
+        return durableZxid() == savedZxid && durableOrigin() == savedOrigin;
+    }
+
+    /** Returns the part of the floor that may be saved. */
+    private long durableZxid() {
+        return Math.max(savedZxid, Math.min(zxid, core.log.durableZxid()));
+    }
+
+    private long durableOrigin() {
+        return durableZxid() == 0 ? HistoryOrigin.UNKNOWN : core.log.origin();
     }
 
     void saveIfDue() {
         if (!isSaved() && core.nowMillis() >= dueMillis()) {
             saveMillis = core.nowMillis() + SAVE_PAUSE_MILLIS;
-            savedZxid = zxid;
-            savedOrigin = origin();
+            savedZxid = durableZxid();
+            savedOrigin = durableOrigin();
             core.effects.saveCommitted(savedZxid, savedOrigin);
         }
     }

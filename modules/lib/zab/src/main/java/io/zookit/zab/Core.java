@@ -252,20 +252,21 @@ final class Core {
         return committedZxid;
     }
 
-    /** Raises the commit watermark to a zxid, but never beyond what is locally durable. */
+    /**
+     * Raises the commit watermark. The transactions are durable on a quorum, which need not include this server, so a
+     * slow local disk does not delay this server's clients.
+     */
     void commit(long zxid) {
-        long reached = Math.min(zxid, log.durableZxid());
-        if (reached > committedZxid) {
-            committedZxid = reached;
-            effects.commit(reached);
-            floor.rise(reached);
+        if (zxid > committedZxid) {
+            committedZxid = zxid;
+            effects.commit(zxid);
         }
-        log.recent().trim(committedZxid);
+        floor.rise(committedZxid);
+        log.recent().trim(Math.min(committedZxid, log.durableZxid()));
     }
 
     void applied(long zxid) {
-        Check.state(
-                log.isBusy() || zxid <= log.durableZxid(), "the state holds a transaction that is not durable here");
+        Check.state(log.isBusy() || zxid <= log.lastZxid(), "the state holds a transaction that is not in the log");
     }
 
     // ---- roles

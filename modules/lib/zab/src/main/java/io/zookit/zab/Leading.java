@@ -29,6 +29,7 @@ final class Leading extends ActiveRole {
     private final Broadcast broadcast;
     private final Synchronization synchronization;
     private final SyncRounds syncs;
+    private final StalledVoters stalls;
     private final QuorumMonitor monitor;
     private final MemberPublisher publisher;
     private final LeaderTransfer transfer;
@@ -63,9 +64,10 @@ final class Leading extends ActiveRole {
         previousEpoch = core.epochs.current();
         acceptance = new EpochAcceptance(core, initialEnd);
         learners = new Learners(core);
-        broadcast = new Broadcast(core, learners);
+        broadcast = new Broadcast(core, learners, this::beforeCommit);
         synchronization = new Synchronization(core, learners, broadcast);
         syncs = new SyncRounds(core, learners, broadcast);
+        stalls = new StalledVoters(core, learners, broadcast);
         monitor = new QuorumMonitor(core, learners);
         publisher = new MemberPublisher(core, learners, monitor);
         transfer = new LeaderTransfer(core, learners, broadcast);
@@ -417,6 +419,10 @@ final class Leading extends ActiveRole {
 
     @Override
     void durableChanged() {
+        if (phase == Phase.DISCOVERY && epochIsPromised()) {
+            // The learners have to save the epoch too, and their disks may be as slow as this one.
+            phaseDeadlineMillis = core.nowMillis() + core.settings.initMillis();
+        }
         for (Learner learner : learners.copy()) {
             sendLeaderInfo(learner);
         }
@@ -443,6 +449,10 @@ final class Leading extends ActiveRole {
         if (serves()) {
             syncs.addRenewal(link, refused);
         }
+    }
+
+    private void beforeCommit(long zxid) {
+        syncs.releaseBefore(zxid);
     }
 
     /** Completes the sync requests and the leader transfer that are ready. If a commit has just ended this server's leadership, drops the pending sync requests instead. */
@@ -497,7 +507,7 @@ final class Leading extends ActiveRole {
 
     @Override
     void tick() {
-        if (core.storageIsStalled()) {
+        if (stalls.leaderMustStepDown()) {
             core.startElection("this server's storage has made no progress for syncLimit");
             return;
         }
@@ -516,6 +526,7 @@ final class Leading extends ActiveRole {
         if (core.nowMillis() >= pingMillis) {
             pingMillis = core.nowMillis() + core.settings.tickTimeMillis() / 2;
             wholeTick = !wholeTick;
+            stalls.dropFollowers();
             learners.ping(broadcast.lastProposed());
             syncs.join();
             synchronization.resumeThrottled();
@@ -533,7 +544,8 @@ final class Leading extends ActiveRole {
             return core.nowMillis();
         }
         long phaseEnd = serves() ? Long.MAX_VALUE : phaseDeadlineMillis;
-        long end = Math.min(phaseEnd, core.storage.deadlineMillis());
+        // Once the storage is stalled, the pings are frequent enough to decide whether to step down.
+        long end = core.storageIsStalled() ? phaseEnd : Math.min(phaseEnd, core.storage.deadlineMillis());
         end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));
         return Math.min(Math.min(pingMillis, end), learners.nextDeadlineMillis());
     }

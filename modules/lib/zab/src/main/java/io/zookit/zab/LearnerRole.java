@@ -77,21 +77,13 @@ abstract class LearnerRole extends ActiveRole {
     private long historyEnd;
     private long committedAtNewLeader;
     private String leaveReason = "this server does not follow any more";
-    private @Nullable Departure departure;
-
-    /**
-     * A pending exit from this role, caused by a reconfiguration. The exit is delayed until the reconfiguration is
-     * committed locally, so that a client that requested the reconfiguration through this server gets its response
-     * before the server stops serving.
-     */
-    private record Departure(long zxid, String reason, long nextLeader) {}
 
     /** @param upstream the server to connect to: the leader, or a follower that serves observers */
     LearnerRole(Core core, long leader, long upstream) {
         super(core);
         this.leader = leader;
         this.link = new LeaderLink(core, leader, upstream);
-        this.service = new LearnerService(core, link);
+        this.service = new LearnerService(link);
         this.history = new ReceivedHistory(core, leader);
         this.members = new PendingMembership(core);
         this.monitor = new LeaderMonitor(core, link, leader);
@@ -199,9 +191,6 @@ abstract class LearnerRole extends ActiveRole {
             link.dial();
         } else if (link.isOverdue()) {
             refuse("the leader did not respond in time");
-        } else if (step == Step.SERVING && core.storageIsStalled()) {
-            // Disconnect, because this server would otherwise keep serving reads from an increasingly stale state.
-            refuse("this server's storage is stalled");
         } else {
             monitor.tick();
             leaveIfLeaderHasFailed();
@@ -249,8 +238,7 @@ abstract class LearnerRole extends ActiveRole {
 
     @Override
     long nextDeadlineMillis() {
-        long end = step == Step.SERVING ? core.storage.deadlineMillis() : Long.MAX_VALUE;
-        return Math.min(end, Math.min(link.nextDeadlineMillis(), monitor.nextDeadlineMillis()));
+        return Math.min(link.nextDeadlineMillis(), monitor.nextDeadlineMillis());
     }
 
     private void recordLeaderActivity() {
@@ -323,7 +311,7 @@ abstract class LearnerRole extends ActiveRole {
                 service.respondToPing(ping.zxid());
             }
         } else if (message instanceof QuorumMessage.Sync) {
-            service.syncAnswered(history.committedZxid());
+            core.effects.synced();
         } else if (message instanceof QuorumMessage.Revalidated answer) {
             core.effects.revalidated(answer.sessionId(), answer.valid());
         } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
@@ -468,11 +456,7 @@ abstract class LearnerRole extends ActiveRole {
 
     /** Applies the leader's commits. Before UPTODATE they are applied only if the leader is known to have a quorum. */
     private void applyCommits() {
-        if (step == Step.SERVING) {
-            core.commit(history.committedZxid());
-            service.releaseSyncs();
-            departIfDone();
-        } else if (established && !core.log.isBusy()) {
+        if (step == Step.SERVING || (established && !core.log.isBusy())) {
             core.commit(history.committedZxid());
         }
     }
@@ -568,21 +552,11 @@ abstract class LearnerRole extends ActiveRole {
         if (core.role() != this) {
             return;
         }
-        if (givesAnotherRole(next)) {
-            departure = new Departure(zxid, ANOTHER_ROLE, Membership.NO_SERVER);
-        } else if (designatedLeader != leader) {
-            String reason = "the reconfiguration gives the ensemble another leader, " + designatedLeader;
-            departure = new Departure(zxid, reason, designatedLeader);
-        }
-        core.adopt(next);
-        departIfDone();
-    }
-
-    private void departIfDone() {
-        Departure due = departure;
-        if (due != null && (step != Step.SERVING || core.committedZxid() >= due.zxid())) {
-            leaveReason = due.reason();
-            core.startElectionFor(due.nextLeader(), due.reason());
+        // The reconfiguration is committed by now, so a client that requested it through this server gets its response
+        // before the server stops serving.
+        if (adopt(next) && designatedLeader != leader) {
+            leaveReason = "the reconfiguration gives the ensemble another leader, " + designatedLeader;
+            core.startElectionFor(designatedLeader, leaveReason);
         }
     }
 

@@ -179,16 +179,10 @@ final class Learners {
         }
     }
 
-    /**
-     * Pings all synchronized learners, and drops followers that have not acknowledged an outstanding proposal in time.
-     */
+    /** Pings all synchronized learners. */
     void ping(long lastProposed) {
-        long slowest = core.nowMillis() - core.settings.syncMillis();
-        for (Learner learner : copy()) {
-            boolean behind = !learner.isObserver() && learner.ackedZxid() < lastProposed;
-            if (learner.step() == Learner.Step.SERVING && behind && learner.progressMillis() < slowest) {
-                drop(learner, "has not acknowledged a proposal within syncLimit");
-            } else if (learner.isSynced()) {
+        for (Learner learner : byLink.values()) {
+            if (learner.isSynced()) {
                 learner.ping(lastProposed);
             }
         }

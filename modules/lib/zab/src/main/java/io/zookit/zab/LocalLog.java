@@ -18,7 +18,11 @@ final class LocalLog {
         INSTALLING
     }
 
+    /** The heap that a transaction takes while it waits for the disk, in addition to its record. */
+    private static final int QUEUE_ENTRY_BYTES = 64;
+
     private final ZabEffects effects;
+    private final long backlogBytesMax;
     private final RecentLog recent;
 
     /**
@@ -30,6 +34,9 @@ final class LocalLog {
     private long lastZxid;
     private long durableZxid;
 
+    /** The heap that the transactions after {@link #durableZxid} take. */
+    private long backlogBytes;
+
     /** The {@link HistoryOrigin} of the history. */
     private long origin;
 
@@ -39,6 +46,7 @@ final class LocalLog {
     LocalLog(ZabSettings settings, History stored, long origin, long firstWriteZxid, ZabEffects effects) {
         this.firstWriteZxid = firstWriteZxid;
         this.effects = effects;
+        this.backlogBytesMax = settings.historyBytesMax();
         this.base = stored;
         this.origin = origin;
         this.lastZxid = stored.lastZxid();
@@ -62,6 +70,14 @@ final class LocalLog {
 
     boolean isDurable() {
         return durableZxid == lastZxid;
+    }
+
+    /**
+     * Returns whether the <em>backlog</em>, the transactions that are not durable yet, has reached its limit. They are
+     * part of the {@link RecentLog}, whose limit they share.
+     */
+    boolean isBacklogFull() {
+        return backlogBytes > backlogBytesMax;
     }
 
     boolean isBusy() {
@@ -109,6 +125,7 @@ final class LocalLog {
         }
         lastZxid = zxid;
         recent.add(zxid, record);
+        backlogBytes += QUEUE_ENTRY_BYTES + record.length;
         effects.append(zxid, record);
     }
 
@@ -117,15 +134,22 @@ final class LocalLog {
         if (work == Work.INSTALLING) {
             // Record the durable zxid even during a snapshot installation: the snapshot may be abandoned, and the
             // storage will not report this append again.
-            durableZxid = Math.max(durableZxid, zxid);
+            advanceDurable(zxid);
             return false;
         }
         if (isBusy() || zxid <= durableZxid) {
             return false;
         }
         Check.state(zxid <= lastZxid, "the storage reports a durable zxid that was never appended");
-        durableZxid = zxid;
+        advanceDurable(zxid);
         return true;
+    }
+
+    private void advanceDurable(long zxid) {
+        for (int i = recent.indexAfter(durableZxid); i < recent.size() && recent.zxid(i) <= zxid; i++) {
+            backlogBytes -= QUEUE_ENTRY_BYTES + recent.record(i).length;
+        }
+        durableZxid = Math.max(durableZxid, zxid);
     }
 
     void truncate(long zxid) {
@@ -150,6 +174,7 @@ final class LocalLog {
         base = history().upTo(zxid);
         lastZxid = zxid;
         durableZxid = zxid;
+        backlogBytes = 0;
         recent.truncate(zxid);
         if (firstWriteZxid > zxid || zxid == 0) {
             firstWriteZxid = FirstWrite.NO_ZXID;
@@ -175,6 +200,7 @@ final class LocalLog {
         firstWriteZxid = hasWrites ? zxid : FirstWrite.NO_ZXID;
         lastZxid = zxid;
         durableZxid = zxid;
+        backlogBytes = 0;
         recent.restart(zxid);
         work = Work.NONE;
     }

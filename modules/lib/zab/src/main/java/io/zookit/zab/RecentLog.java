@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory cache of the most recent transactions. It holds all uncommitted transactions, and as many committed ones
- * as its size limits allow. A leader can almost always synchronize a learner from this cache without reading the disk.
+ * An in-memory cache of the most recent transactions. It holds all transactions that are uncommitted or not yet
+ * durable, and as many others as its size limits allow. A leader can almost always synchronize a learner from this cache without reading the disk.
  */
 final class RecentLog {
     private final int transactionsMax;
@@ -88,9 +88,9 @@ final class RecentLog {
         first = 0;
     }
 
-    /** Evicts the oldest committed transactions while a limit is exceeded. */
-    void trim(long committedZxid) {
-        while (size > 0 && (size > transactionsMax || bytes > bytesMax) && zxid(0) <= committedZxid) {
+    /** Evicts the oldest transactions, up to a zxid, while a limit is exceeded. */
+    void trim(long throughZxid) {
+        while (size > 0 && (size > transactionsMax || bytes > bytesMax) && zxid(0) <= throughZxid) {
             afterZxid = zxid(0);
             bytes -= record(0).length;
             records[first] = null;

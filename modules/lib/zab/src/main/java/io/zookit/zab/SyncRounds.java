@@ -3,6 +3,7 @@ package io.zookit.zab;
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents a replaced leader from completing sync requests and session lease renewals. Both kinds of request are
@@ -12,6 +13,10 @@ import java.util.List;
  *
  * <p>A sync also waits until everything proposed before it is committed. A lease renewal, which extends a server's
  * permission to serve its sessions, does not wait for commits, so a slow disk cannot cause leases to expire.
+ *
+ * <p>A learner receives the response to a sync before the commit of any later proposal. An Apache ZooKeeper learner
+ * depends on that order: it hangs if a commit overtakes a sync that it forwarded earlier. The response need not wait
+ * for the pings in that case, because the acknowledgements of the later proposal confirm the leader too.
  */
 final class SyncRounds {
     /** The link id for a client of the leader itself. */
@@ -24,7 +29,8 @@ final class SyncRounds {
     private final Core core;
     private final Learners learners;
     private final Broadcast broadcast;
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> forwarded = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> local = new ArrayDeque<>();
     private final ArrayDeque<Renewal> renewals = new ArrayDeque<>();
 
     /** The newest round that a request waits for. */
@@ -43,7 +49,7 @@ final class SyncRounds {
 
     /** Adds a sync from a learner's link or from {@link #LOCAL}. */
     void add(long link) {
-        waiting.add(new Waiting(link, core.log.lastZxid(), begun + 1));
+        (link == LOCAL ? local : forwarded).add(new Waiting(link, core.log.lastZxid(), begun + 1));
         requestRound();
     }
 
@@ -64,7 +70,7 @@ final class SyncRounds {
 
     /** Returns the number of pending syncs. */
     int size() {
-        return waiting.size();
+        return forwarded.size() + local.size();
     }
 
     private void begin() {
@@ -117,16 +123,36 @@ final class SyncRounds {
                 learner.send(new QuorumMessage.LeasesRenewed(renewal.refused()));
             }
         }
-        while (!waiting.isEmpty()
-                && waiting.element().round() <= answered
-                && waiting.element().zxid() <= core.committedZxid()) {
-            long link = waiting.remove().link();
-            Learner learner = link == LOCAL ? null : learners.get(link);
-            if (link == LOCAL) {
-                core.effects.synced();
-            } else if (learner != null) {
-                learner.send(new QuorumMessage.Sync());
-            }
+        while (isComplete(forwarded.peek(), broadcast.committedZxid())) {
+            respond(forwarded.remove());
+        }
+        while (isComplete(local.peek(), core.committedZxid())) {
+            local.remove();
+            core.effects.synced();
+        }
+    }
+
+    private boolean isComplete(@Nullable Waiting sync, long committedZxid) {
+        return sync != null && sync.round() <= answered && sync.zxid() <= committedZxid;
+    }
+
+    /**
+     * Announces the commits up to the last forwarded sync that precedes a zxid, and responds to each of those syncs in
+     * its place between the commits.
+     *
+     * @param zxid a proposal that a quorum has acknowledged
+     */
+    void releaseBefore(long zxid) {
+        while (!forwarded.isEmpty() && forwarded.element().zxid() < zxid) {
+            broadcast.announce(forwarded.element().zxid());
+            respond(forwarded.remove());
+        }
+    }
+
+    private void respond(Waiting sync) {
+        Learner learner = learners.get(sync.link());
+        if (learner != null) {
+            learner.send(new QuorumMessage.Sync());
         }
     }
 }

@@ -96,8 +96,9 @@ public interface ZabEffects {
 
     /**
      * Durably saves the commit floor (the highest zxid known to be committed) and the {@link HistoryOrigin}, which
-     * become {@link StoredState#committedZxid} and {@link StoredState#origin} at the next startup. There is no
-     * completion event.
+     * become {@link StoredState#committedZxid} and {@link StoredState#origin} at the next startup. The save should not
+     * delay the log, and a later one may replace it. The exception is a floor of 0, which must be durable before any
+     * later storage effect. {@link ZabNode#committedSaved} may follow.
      */
     default void saveCommitted(long zxid, long origin) {}
 
@@ -117,7 +118,7 @@ public interface ZabEffects {
     }
 
     /**
-     * Discards the replica's state and rebuilds it from the snapshot and the log. {@link ZabNode#stateReloaded}
+     * Removes the truncated transactions from the replica, if necessary by rebuilding its state. {@link ZabNode#stateReloaded}
      * follows.
      */
     void reload();
@@ -136,7 +137,7 @@ public interface ZabEffects {
     // ---- replica
 
     /**
-     * Requests that all transactions up to {@code zxid} be applied; they are committed and locally durable. This
+     * Requests that all transactions up to {@code zxid} be applied; they are committed, but may not be locally durable yet. This
      * watermark only grows, except at {@link #discardHistory}. Transactions that the state already contains, because it
      * was recovered from the whole log, are not applied again.
      */

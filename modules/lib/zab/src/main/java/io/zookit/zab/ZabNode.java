@@ -226,11 +226,11 @@ public final class ZabNode {
     }
 
     /**
-     * Returns whether the node is buffering received messages until the log has been truncated or replaced. During that
-     * time the driver must limit how much it reads.
+     * Returns whether the node is buffering received messages, until the log has been truncated or replaced or until
+     * the disk has caught up. During that time the driver must limit how much it reads.
      */
     public boolean keepsReceived() {
-        return isRunning() && core.log.isBusy();
+        return isRunning() && (core.log.isBusy() || (core.log.isBacklogFull() && core.role() instanceof LearnerRole));
     }
 
     // ---- storage; each event completes an effect, in the order of the effects
@@ -250,6 +250,11 @@ public final class ZabNode {
             core.storage.moved(core.nowMillis());
             core.role().durableChanged();
         }
+    }
+
+    /** Reports that a commit floor is durable. An epoch may have had to wait for it, so this counts as progress. */
+    public void committedSaved() {
+        core.storage.moved(core.nowMillis());
     }
 
     /** Reports that the sync mark, which records an incomplete synchronization with a leader, is durable. */
@@ -393,7 +398,7 @@ public final class ZabNode {
 
     /**
      * Reports that the replica has applied all transactions up to {@code zxid}. The node only asserts that this zxid is
-     * locally durable, and takes no other action.
+     * in the log, and takes no other action.
      */
     public void applied(long zxid) {
         if (isRunning()) {

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A few nodes in one thread: queues in the place of sockets and disks, all of them drained in an order that a seed decides. It checks
@@ -342,10 +343,15 @@ final class Cluster {
         @Override
         public void commit(long zxid) {
             check(zxid > applied, id + " commits backwards");
-            long durable = durableLog.isEmpty() ? snapshotZxid : Math.max(durableLog.lastKey(), snapshotZxid);
-            check(zxid <= durable, id + " applies " + Zxid.text(zxid) + ", durable is " + Zxid.text(durable));
+            Set<Long> durableAt = servers.values().stream()
+                    .filter(server -> server.durableLog.containsKey(zxid) || zxid <= server.snapshotZxid)
+                    .map(server -> server.id)
+                    .collect(Collectors.toSet());
+            check(
+                    history.containsKey(zxid) || membership.quorum().contains(durableAt),
+                    id + " applies " + Zxid.text(zxid) + ", which is durable only at " + durableAt);
             applied = zxid;
-            for (Map.Entry<Long, byte[]> entry : durableLog.headMap(zxid, true).entrySet()) {
+            for (Map.Entry<Long, byte[]> entry : inMemory.headMap(zxid, true).entrySet()) {
                 String text = new String(entry.getValue());
                 String known = history.putIfAbsent(entry.getKey(), text);
                 check(known == null || known.equals(text), id + " has another " + Zxid.text(entry.getKey()));
@@ -353,7 +359,7 @@ final class Cluster {
             // Nothing of the one history is missing here.
             for (long known : history.headMap(zxid, true).keySet()) {
                 check(
-                        durableLog.containsKey(known) || known <= snapshotZxid,
+                        inMemory.containsKey(known) || known <= snapshotZxid,
                         id + " has no " + Zxid.text(known) + " of what is committed");
             }
         }

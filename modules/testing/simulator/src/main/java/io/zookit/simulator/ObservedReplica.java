@@ -58,6 +58,17 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public void inBackground(Runnable work) {
+        shipped.inBackground(work);
+    }
+
+    @Override
+    public void truncated(long lastZxid) {
+        trace("truncates", lastZxid, 0);
+        shipped.truncated(lastZxid);
+    }
+
+    @Override
     public void committed(long zxid) {
         trace("commits", zxid, 0);
         process.replica().committed(zxid);

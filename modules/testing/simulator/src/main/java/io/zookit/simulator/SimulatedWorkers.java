@@ -10,13 +10,14 @@ import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Runs the work of the request pipeline's threads as simulation steps. Work that writes to the disk is queued on the
  * disk thread, and all other work runs between events.
  */
 final class SimulatedWorkers implements Workers {
-    private static final String SNAPSHOT = "snapshot";
+    private static final Set<String> WRITING_ROLES = Set.of("snapshot", "bookkeeping");
     private static final long MICROS_PER_MILLI = 1_000;
     /** The largest batch. Some batches are cut short, as they would be for a fast consumer thread. */
     private static final int BATCH_MAX = 64;
@@ -46,7 +47,7 @@ final class SimulatedWorkers implements Workers {
 
     @Override
     public Worker begin(String role, Job job) {
-        Steps steps = new Steps(job, role.equals(SNAPSHOT));
+        Steps steps = new Steps(job, WRITING_ROLES.contains(role));
         steps.wake();
         return steps;
     }

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 /**
  * A {@link Consensus} among several servers. It calls the local server through an {@link EnsembleReplica}.
  *
- * <p>On every server, a transaction passes through {@link Replica#log}, {@link #logged} and {@link Replica#committed},
- * in that order. On the leader, {@link #propose} comes first. A learner (a follower or an observer) sends a client's
+ * <p>On every server, a transaction passes through {@link Replica#log}, and then {@link #logged} and
+ * {@link Replica#committed}. The commit may come first if the transaction is durable on a quorum of other servers. On the leader, {@link #propose} comes first. A learner (a follower or an observer) sends a client's
  * write to the leader with {@link #forward} and receives the write back as a transaction with the same session id and
  * cxid.
  *

@@ -37,6 +37,22 @@ public interface EnsembleReplica extends Replica {
     }
 
     /**
+     * Delivers a transaction for which the log has no room yet ({@link #hasLogRoom}). The consensus passes the same
+     * transaction to {@link #log} later, in order, and may report it as committed before that.
+     */
+    default void logDeferred(long zxid, byte[] record) {}
+
+    /**
+     * Runs a task that writes to the storage without delaying the log. Such tasks run one at a time and in order. A
+     * task that has not started when the server stops is dropped. Thread-safe.
+     *
+     * @param work the task, which must handle its own exceptions
+     */
+    default void inBackground(Runnable work) {
+        afterLog(work);
+    }
+
+    /**
      * Runs a task on the log thread. The task runs after everything previously passed to {@link #log} is durable and
      * reported to {@link Consensus#logged}, and before any later transaction is appended. It may modify the log.
      *
@@ -50,6 +66,16 @@ public interface EnsembleReplica extends Replica {
      * stops.
      */
     void reload();
+
+    /**
+     * Like {@link #reload}, after the log was truncated. The replica keeps its state, and its clients, if it has applied
+     * none of the removed transactions.
+     *
+     * @param lastZxid the last zxid that was kept
+     */
+    default void truncated(long lastZxid) {
+        reload();
+    }
 
     /**
      * Takes a snapshot that contains only committed transactions. Called when a learner needs a snapshot and none is

@@ -26,6 +26,7 @@ public final class InFlight {
     private @Nullable ClientConnection connection;
     private final @Nullable Request request;
     private long readyZxid;
+    private int cxid;
     private @Nullable TxnHeader header;
     private @Nullable Txn txn;
     private LoggedTxn.@Nullable Digest leaderDigest;
@@ -44,6 +45,7 @@ public final class InFlight {
         this.readyZxid = readyZxid;
         this.header = header;
         this.txn = txn;
+        this.cxid = header == null ? 0 : header.cxid();
     }
 
     /**
@@ -73,9 +75,16 @@ public final class InFlight {
         return barrier(connection, AWAY);
     }
 
-    /** Creates the entry for a request that is forwarded to the leader. */
-    public static InFlight forwarded(ClientConnection connection, Request request) {
-        return new InFlight(connection, request, AWAY, null, null);
+    /** Creates the entry for a request that is forwarded to the leader with the given cxid. */
+    public static InFlight forwarded(ClientConnection connection, Request request, int cxid) {
+        InFlight forwarded = new InFlight(connection, request, AWAY, null, null);
+        forwarded.cxid = cxid;
+        return forwarded;
+    }
+
+    /** Returns the cxid that the transaction of this write has, or will have. */
+    public int cxid() {
+        return cxid;
     }
 
     /** Records the transaction that the leader created for this forwarded request. */

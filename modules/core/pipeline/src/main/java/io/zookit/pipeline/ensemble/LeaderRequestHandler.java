@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,13 +80,13 @@ public final class LeaderRequestHandler {
      */
     private final SessionTable<ClientConnection> opening = new SessionTable<>();
 
-    /** The accepted revalidations whose response has not been sent, in zxid order. */
-    private final ArrayDeque<AcceptedRevalidation> acceptedRevalidations = new ArrayDeque<>();
+    /**
+     * The revalidations whose response has not been sent. They are completed in order of arrival, also across sessions,
+     * because an Apache ZooKeeper observer master compares a response only with its oldest request.
+     */
+    private final ArrayDeque<Revalidation> pendingRevalidations = new ArrayDeque<>();
 
     private long revalidations;
-
-    /** The learners that are revalidating a session whose close is proposed, by session id. */
-    private final Map<Long, List<Long>> awaitingClose = new HashMap<>();
 
     /**
      * Creates the handler.
@@ -118,11 +119,11 @@ public final class LeaderRequestHandler {
     }
 
     /**
-     * An accepted revalidation whose response waits until {@code afterZxid} is applied. An observer receives a write
+     * A revalidation whose response waits until {@code afterZxid} is applied. An observer receives a write
      * only when it is committed, and matches the write to a request by xid. Clients may restart their xids on each
      * connection, so the writes of the previous connection must reach the learner before the session resumes.
      */
-    private record AcceptedRevalidation(long learner, long sessionId, long afterZxid) {}
+    private record Revalidation(long learner, long sessionId, boolean accepted, long afterZxid) {}
 
     /** Queues a request that a learner has forwarded. */
     public void requested(long learner, ForwardedRequest request) {
@@ -272,8 +273,24 @@ public final class LeaderRequestHandler {
 
     private void move(long link, long sessionId, int timeoutMillis, int token) {
         revalidations += link == HERE ? 0 : 1;
-        boolean moved = transfer(link, sessionId, timeoutMillis);
-        propose.propose(propose.nextHeader(sessionId, token), moved ? MoveRecords.MOVED : MoveRecords.EXPIRED);
+        if (transfer(link, sessionId, timeoutMillis)) {
+            proposeMove(sessionId, timeoutMillis, token);
+        } else {
+            propose.propose(propose.nextHeader(sessionId, token), MoveRecords.EXPIRED);
+        }
+    }
+
+    /**
+     * Proposes a move. If the client has negotiated a longer timeout than the log records, first creates the session
+     * again with that timeout, so that the next leader honors it. An additional move precedes that creation, because
+     * earlier Zookit versions lose track of a session's connection when they apply a creation.
+     */
+    private void proposeMove(long sessionId, int timeoutMillis, int token) {
+        if (timeoutMillis > Objects.requireNonNull(find(sessionId)).loggedTimeoutMillis()) {
+            propose.propose(propose.nextHeader(sessionId, MoveRecords.NO_TOKEN), MoveRecords.MOVED);
+            propose.propose(propose.nextHeader(sessionId, MoveRecords.NO_TOKEN), new Txn.CreateSession(timeoutMillis));
+        }
+        propose.propose(propose.nextHeader(sessionId, token), MoveRecords.MOVED);
     }
 
     /** Makes a link the owner of a session, so that later requests from other links are rejected. Returns false if the session has ended. */
@@ -315,41 +332,27 @@ public final class LeaderRequestHandler {
     }
 
     private void takeRevalidation(long learner, long sessionId, int timeoutMillis) {
-        if (find(sessionId) == null) {
-            consensus.revalidated(learner, sessionId, false);
-        } else if (!transfer(learner, sessionId, timeoutMillis)) {
-            awaitEnd(learner, sessionId);
-        } else {
-            if (role.fencesSessions()) {
-                propose.propose(propose.nextHeader(sessionId, MoveRecords.NO_TOKEN), MoveRecords.MOVED);
-            }
-            boolean none = proposals.queue().isEmpty();
-            acceptedRevalidations.add(
-                    new AcceptedRevalidation(learner, sessionId, none ? InFlight.AT_FRONT : proposals.lastZxid()));
-            confirm();
+        boolean accepted = transfer(learner, sessionId, timeoutMillis);
+        if (accepted && role.fencesSessions()) {
+            proposeMove(sessionId, timeoutMillis, MoveRecords.NO_TOKEN);
         }
+        long afterZxid = accepted && !proposals.queue().isEmpty() ? proposals.lastZxid() : InFlight.AT_FRONT;
+        pendingRevalidations.add(new Revalidation(learner, sessionId, accepted, afterZxid));
+        confirm();
     }
 
     private void confirm() {
-        AcceptedRevalidation next;
-        while ((next = acceptedRevalidations.peek()) != null
+        Revalidation next;
+        while ((next = pendingRevalidations.peek()) != null
                 && next.afterZxid() <= state.tree().lastZxid()) {
-            acceptedRevalidations.remove();
             Session<ClientConnection> session = find(next.sessionId());
             if (session != null && session.isClosing()) {
-                awaitEnd(next.learner(), next.sessionId());
-            } else {
-                consensus.revalidated(next.learner(), next.sessionId(), session != null);
+                // The session has not ended until its proposed close is committed.
+                return;
             }
+            pendingRevalidations.remove();
+            consensus.revalidated(next.learner(), next.sessionId(), next.accepted() && session != null);
         }
-    }
-
-    /**
-     * Delays rejecting a learner's revalidation until the session's proposed close is committed, because the session
-     * has not ended before then.
-     */
-    private void awaitEnd(long learner, long sessionId) {
-        awaitingClose.computeIfAbsent(sessionId, unused -> new ArrayList<>()).add(learner);
     }
 
     private void disconnect(Session<ClientConnection> session) {
@@ -365,21 +368,17 @@ public final class LeaderRequestHandler {
         owners.put(sessionId, HERE);
     }
 
-    /** Removes a closed session, and rejects the revalidations that were waiting for the close. */
+    /** Removes a closed session. */
     public void ended(long sessionId) {
         owners.remove(sessionId);
-        List<Long> learners = awaitingClose.remove(sessionId);
-        if (learners != null) {
-            learners.forEach(learner -> consensus.revalidated(learner, sessionId, false));
-        }
+        confirm();
     }
 
     /** Discards all state when the role ends. Learners send their requests to the next leader. */
     public void end() {
         waiting.clear();
-        acceptedRevalidations.clear();
+        pendingRevalidations.clear();
         owners.clear();
         opening.clear();
-        awaitingClose.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.ensemble;
 
+import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
@@ -44,9 +45,9 @@ final class OrphanedWrites {
 
     /** Removes and returns the orphaned write that produced a transaction, or {@code null} if there is none. */
     @Nullable
-    InFlight match(TxnHeader header) {
+    InFlight match(TxnHeader header, Txn txn) {
         ArrayDeque<InFlight> left = bySession.get(header.sessionId());
-        if (left == null || !RequestForwarder.isFor(header, left.element().request())) {
+        if (left == null || !ForwardedCxids.matches(left.element(), header, txn)) {
             return null;
         }
         InFlight oldest = left.remove();

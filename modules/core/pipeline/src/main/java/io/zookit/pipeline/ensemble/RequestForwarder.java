@@ -14,6 +14,7 @@ import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
+import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.ForwardedRequest;
@@ -29,8 +30,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards requests from a learner to its leader and matches each result to its request. A write is forwarded unchanged
- * and comes back from the leader as a transaction. A sync completes when all earlier transactions have been applied
+ * Forwards requests from a learner to its leader and matches each result to its request. A write comes back from the leader
+ * as a transaction ({@link ForwardedCxids}). A sync completes when all earlier transactions have been applied
  * here. A session resumes when the leader has confirmed that the session is still valid.
  *
  * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
@@ -57,6 +58,7 @@ public final class RequestForwarder {
     private final ServerClock clock;
     private final Statistics statistics;
     private final OrphanedWrites orphans;
+    private final ForwardedCxids cxids;
     private final ArrayDeque<InFlight> syncs = new ArrayDeque<>();
 
     /** By session, the zxid of the newest move that is logged and not yet applied. */
@@ -71,7 +73,8 @@ public final class RequestForwarder {
             ServerContext server,
             EnsembleConsensus consensus,
             OutstandingProposals proposals,
-            ResponseSequencer responses) {
+            ResponseSequencer responses,
+            SessionIds ids) {
         this.state = server.state();
         this.role = server.role();
         this.clock = server.clock();
@@ -80,6 +83,7 @@ public final class RequestForwarder {
         this.proposals = proposals;
         this.responses = responses;
         this.orphans = new OrphanedWrites(responses);
+        this.cxids = new ForwardedCxids(role, ids.serverByte(), (int) clock.wallMillis());
     }
 
     /** A connection that is resuming a session, and its negotiated timeout. */
@@ -89,21 +93,21 @@ public final class RequestForwarder {
 
     /** Forwards a write to the leader. */
     public void forward(ClientConnection connection, Request request) {
-        InFlight write = InFlight.forwarded(connection, request);
+        InFlight write = InFlight.forwarded(connection, request, cxids.next(request.xid()));
         connection.waiting().add(write);
         connection.forwardedWrites().add(write);
         proposals.addForwarded(1);
-        consensus.forward(forwarded(connection, request));
+        consensus.forward(forwarded(connection, request, write.cxid()));
         if (Objects.requireNonNull(connection.session(), "session").connection() != connection) {
             // The connection's close was processed before this request, so track the write as orphaned.
             disconnected(connection);
         }
     }
 
-    private static ForwardedRequest forwarded(ClientConnection connection, Request request) {
+    private static ForwardedRequest forwarded(ClientConnection connection, Request request, int cxid) {
         return new ForwardedRequest(
                 connection.sessionId(),
-                request.xid(),
+                cxid,
                 request.number(),
                 Objects.requireNonNull(request.undecoded(), "a learner keeps the bodies of what it forwards"),
                 connection.identities());
@@ -134,7 +138,7 @@ public final class RequestForwarder {
         // A createSession transaction, even that of an upgraded local session, matches no client request.
         boolean begins = logged.txn() instanceof Txn.CreateSession;
         // Match the writes of closed connections first, because clients may restart their xids on each connection.
-        InFlight write = begins ? null : orphans.match(header);
+        InFlight write = begins ? null : orphans.match(header, logged.txn());
         if (write != null) {
             write.markDecided(header, logged.txn());
             return write;
@@ -143,7 +147,7 @@ public final class RequestForwarder {
         ClientConnection connection = session == null ? null : session.connection();
         InFlight oldest =
                 connection == null ? null : connection.forwardedWrites().peek();
-        if (connection == null || oldest == null || !isFor(header, oldest.request())) {
+        if (connection == null || oldest == null || !ForwardedCxids.matches(oldest, header, logged.txn())) {
             return InFlight.write(null, null, header, logged.txn());
         }
         connection.forwardedWrites().remove();
@@ -171,9 +175,9 @@ public final class RequestForwarder {
         orphans.forget(move.sessionId());
     }
 
-    /** Returns whether a transaction belongs to a request of the same session, by comparing their xids. */
-    static boolean isFor(TxnHeader header, @Nullable Request request) {
-        return request != null && request.xid() == header.cxid();
+    /** Forgets the moves that have been truncated from the log. */
+    public void discardMovesAfter(long zxid) {
+        loggedMoves.values().removeIf(move -> move > zxid);
     }
 
     /** Releases the credits of a closed connection's forwarded writes, and keeps tracking those writes as orphaned. */
@@ -186,13 +190,13 @@ public final class RequestForwarder {
 
     /** Starts a sync, which completes when all earlier writes, through any server, have been applied here. */
     public void sync(ClientConnection connection, Request request) {
-        InFlight sync = InFlight.forwarded(connection, request);
+        InFlight sync = InFlight.forwarded(connection, request, cxids.next(request.xid()));
         connection.waiting().add(sync);
         syncs.add(sync);
         if (role.leads()) {
             consensus.sync();
         } else {
-            consensus.forward(forwarded(connection, request));
+            consensus.forward(forwarded(connection, request, sync.cxid()));
         }
     }
 
@@ -205,8 +209,8 @@ public final class RequestForwarder {
             InFlight barrier = InFlight.barrier(connection);
             connection.waiting().add(barrier);
             syncs.add(barrier);
-            consensus.forward(
-                    new ForwardedRequest(connection.sessionId(), 0, OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+            consensus.forward(new ForwardedRequest(
+                    connection.sessionId(), cxids.next(0), OpCode.SYNC.code(), SYNC_ROOT, List.of()));
         }
     }
 

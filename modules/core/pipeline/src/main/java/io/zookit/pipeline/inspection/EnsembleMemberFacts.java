@@ -4,6 +4,7 @@ import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;
+import io.zookit.pipeline.memory.VoterBudgets;
 import io.zookit.pipeline.role.ConfigNodeUpdater;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.MemberController;
@@ -22,6 +23,7 @@ public final class EnsembleMemberFacts {
     private final ElectionHistory elections;
     private final MemberController controller;
     private final MemberAttributes attributes;
+    private final VoterBudgets budgets;
 
     public EnsembleMemberFacts(
             ServerContext server,
@@ -30,7 +32,8 @@ public final class EnsembleMemberFacts {
             ConfigNodeUpdater configNode,
             ElectionHistory elections,
             MemberController controller,
-            MemberAttributes attributes) {
+            MemberAttributes attributes,
+            VoterBudgets budgets) {
         this.server = server;
         this.roles = roles;
         this.leader = leader;
@@ -38,6 +41,7 @@ public final class EnsembleMemberFacts {
         this.elections = elections;
         this.controller = controller;
         this.attributes = attributes;
+        this.budgets = budgets;
     }
 
     @Nullable
@@ -54,6 +58,7 @@ public final class EnsembleMemberFacts {
     void describe(MemberStatus.Builder status) {
         status.config(Objects.requireNonNullElse(membership(), "")).elections(elections.recent());
         StatusAttributes.describe(attributes.reports(), server.role(), status);
+        budgets.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
     }
 
     void writeTo(Measurements measurements) {

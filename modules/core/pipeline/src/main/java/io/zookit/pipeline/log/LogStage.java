@@ -32,6 +32,7 @@ public final class LogStage implements EventHandler<LogEvent> {
     private final AtomicBoolean rollRequested = new AtomicBoolean();
     private Sequence taken = new Sequence();
     private long appendedZxid;
+    private volatile long syncedZxid;
     private int batchBytes;
     private int batchTransactions;
 
@@ -47,6 +48,11 @@ public final class LogStage implements EventHandler<LogEvent> {
     /** Requests a new log file after the next sync, so that old files can be purged whole. Thread-safe. */
     public void requestRoll() {
         rollRequested.set(true);
+    }
+
+    /** Returns the zxid of the last transaction that was synced, or 0 before the first. Thread-safe. */
+    public long syncedZxid() {
+        return syncedZxid;
     }
 
     /** Receives the Disruptor sequence through which this handler releases slots before a batch ends. */
@@ -99,6 +105,7 @@ public final class LogStage implements EventHandler<LogEvent> {
         statistics.logHang().ends();
         batchTransactions = 0;
         batchBytes = 0;
+        syncedZxid = appendedZxid;
         taken.set(sequence);
         consensus.logged(appendedZxid);
         if (rollRequested.compareAndSet(true, false)) {

@@ -4,45 +4,164 @@ import io.zookit.operation.DataLimit;
 import io.zookit.operation.DataLimit.Budget;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.consensus.MemberReport;
+import io.zookit.status.EnsembleConfig;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Ensures that the data fits into the heap of every voter. Each server publishes its own memory limit for data, and
- * enforces the limits of all voters. The limit of a disconnected voter still applies, because that voter
- * must be able to load the data when it rejoins.
+ * enforces the limits of all voters. The limit of a disconnected voter still applies, because that voter must be able
+ * to load the data when it rejoins.
+ *
+ * <p>The exception is an <em>undersized</em> voter, whose limit the persistent znodes already exceeded when this server
+ * learned of it. Refusing writes cannot protect that voter, so its limit is ignored while the other connected voters
+ * form a quorum. It applies again once the data fits.
+ *
+ * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
  */
-public final class VoterBudgets {
+public final class VoterBudgets implements TimedTask {
     private static final Logger LOG = LoggerFactory.getLogger(VoterBudgets.class);
 
     private static final String LIMIT = "data.limitBytes";
     private static final String COMPRESSED = "heap.compressedReferences";
     private static final String REGION = "heap.regionBytes";
 
-    private VoterBudgets() {}
+    private final ServerContext server;
+    private final long serverId;
+    private final MemberAttributes attributes;
+    private final DataLimit limit;
+    private final Supplier<@Nullable String> membership;
+    private List<Budget> own = List.of();
+    private SortedMap<Long, Budget> voters = new TreeMap<>();
+
+    /** The voters whose limit the data has exceeded ever since the limit was reported. */
+    private final SortedSet<Long> undersized = new TreeSet<>();
+
+    /** The voters whose limit has not been compared with the data of a serving member yet. */
+    private final SortedSet<Long> unchecked = new TreeSet<>();
 
     /**
-     * Publishes this server's data limit and keeps {@code limit} up to date: it enforces this server's budget
-     * immediately, and the budgets of all voters as their reports arrive.
+     * Enforces the limits of all voters as their reports arrive.
+     *
+     * @param membership supplies the text of {@code /zookeeper/config}, or {@code null} while it is unknown
      */
-    public static void connect(HeapBudget heap, MemberAttributes attributes, DataLimit limit) {
-        List<Budget> own = heap.dataBytes() == 0 ? List.of() : List.of(new Budget(heap.dataBytes(), heap.layout()));
+    public VoterBudgets(
+            ServerContext server,
+            long serverId,
+            MemberAttributes attributes,
+            DataLimit limit,
+            Supplier<@Nullable String> membership) {
+        this.membership = membership;
+        this.server = server;
+        this.serverId = serverId;
+        this.attributes = attributes;
+        this.limit = limit;
+        attributes.onReports(this::reported);
+    }
+
+    /** Enforces and publishes this server's own limit. */
+    public void own(HeapBudget heap) {
+        own = heap.dataBytes() == 0 ? List.of() : List.of(new Budget(heap.dataBytes(), heap.layout()));
         if (!own.isEmpty()) {
             attributes.put(LIMIT, Long.toString(heap.dataBytes()));
             attributes.put(COMPRESSED, Boolean.toString(heap.compressedReferences()));
             attributes.put(REGION, Long.toString(heap.regionBytes()));
         }
-        limit.budgets(own);
-        attributes.onReports(reports -> limit.budgets(budgets(own, reports)));
+        enforce();
     }
 
-    private static List<Budget> budgets(List<Budget> own, List<MemberReport> reports) {
-        List<Budget> all = new ArrayList<>(own);
+    /** Returns the ids of the undersized voters. */
+    public Set<Long> undersized() {
+        return undersized;
+    }
+
+    private void reported(List<MemberReport> reports) {
+        SortedMap<Long, Budget> before = voters;
+        voters = budgets(reports);
+        undersized.removeIf(id -> !Objects.equals(before.get(id), voters.get(id)));
+        unchecked.retainAll(voters.keySet());
+        voters.forEach((id, budget) -> {
+            if (!budget.equals(before.get(id))) {
+                unchecked.add(id);
+            }
+        });
+        check();
+        enforce();
+    }
+
+    @Override
+    public void run(long nowMillis) {
+        if (!(unchecked.isEmpty() && undersized.isEmpty()) && check()) {
+            enforce();
+        }
+    }
+
+    /** Updates the set of undersized voters, and returns whether it has changed. */
+    private boolean check() {
+        if (!server.role().serves()) {
+            // The data of a member without a leader may be outdated.
+            return false;
+        }
+        boolean changed = undersized.removeIf(this::fits);
+        for (long id : unchecked) {
+            Budget budget = voters.get(id);
+            if (budget != null && !fits(id)) {
+                changed |= undersized.add(id);
+                LOG.warn(
+                        "The data exceeds the limit of server {} ({} bytes); ignoring that limit while the other voters"
+                                + " form a quorum. Increase the heap or limits.dataBytes of that server",
+                        id,
+                        budget.bytes());
+            }
+        }
+        unchecked.clear();
+        return changed;
+    }
+
+    private boolean fits(long id) {
+        Budget budget = voters.get(id);
+        return budget == null || server.state().tree().persistentHeapBytes(budget.layout()) <= budget.bytes();
+    }
+
+    private void enforce() {
+        Set<Long> ignored = !undersized.isEmpty() && othersFormQuorum() ? undersized : Set.of();
+        List<Budget> all = new ArrayList<>(ignored.contains(serverId) ? List.of() : own);
+        voters.forEach((id, budget) -> {
+            if (id != serverId && !ignored.contains(id)) {
+                all.add(budget);
+            }
+        });
+        limit.budgets(all);
+    }
+
+    private boolean othersFormQuorum() {
+        Set<Long> others = attributes.reports().stream()
+                .filter(member -> member.connected() && !undersized.contains(member.id()))
+                .map(MemberReport::id)
+                .collect(Collectors.toSet());
+        return EnsembleConfig.parse(Objects.requireNonNullElse(membership.get(), ""))
+                .filter(config -> config.faultTolerance(others).isPresent())
+                .isPresent();
+    }
+
+    private static SortedMap<Long, Budget> budgets(List<MemberReport> reports) {
+        SortedMap<Long, Budget> all = new TreeMap<>();
         for (MemberReport member : reports) {
             Map<String, String> values = member.attributes();
             if (member.voter() && values.containsKey(LIMIT)) {
@@ -50,7 +169,7 @@ public final class VoterBudgets {
                     HeapLayout layout = new HeapLayout(
                             Boolean.parseBoolean(values.get(COMPRESSED)),
                             Long.parseLong(values.getOrDefault(REGION, "0")));
-                    all.add(new Budget(Long.parseLong(values.get(LIMIT)), layout));
+                    all.put(member.id(), new Budget(Long.parseLong(values.get(LIMIT)), layout));
                 } catch (NumberFormatException invalid) {
                     LOG.warn(
                             "Server {} reported an invalid data limit (limits.dataBytes); ignoring the value",

@@ -27,7 +27,6 @@ import io.zookit.pipeline.state.ServerContext;
 import io.zookit.tree.Outcome;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -206,8 +205,22 @@ public final class ResponseSequencer {
         InFlight first;
         while ((first = barriers.peek()) != null
                 && first.readyZxid() <= state.tree().lastZxid()) {
-            barriers.poll();
-            release(Objects.requireNonNull(first.connection(), "connection"));
+            releaseBarrier(barriers.remove());
+        }
+    }
+
+    /** Releases all barriers when a role starts, because their transactions have been applied or never will be. */
+    public void endBarriers() {
+        while (!barriers.isEmpty()) {
+            releaseBarrier(barriers.remove());
+        }
+    }
+
+    private void releaseBarrier(InFlight barrier) {
+        ClientConnection connection = barrier.connection();
+        if (connection != null) {
+            barrier.markDecided();
+            release(connection);
         }
     }
 

@@ -140,13 +140,21 @@ public final class RoleTransitions implements TimedTask {
         sinceMillis = nowMillis;
         apply.applyUpTo(committedZxid);
         role.become(next, epoch, previousEpoch.isPresent());
+        if (epoch > lastEpoch) {
+            sessions.local().continueInNewEpoch(nowMillis);
+        } else {
+            sessions.local().end();
+        }
         if (role.leads()) {
             proposals.beginEpoch(epoch);
             lead();
         }
         wait.end();
         forwarder.clearOrphans();
-        resumeClients((leaderServes || !role.leads()) && knowsAllMoves(epoch, previousEpoch));
+        boolean servesClients = leaderServes || !role.leads();
+        boolean knowsAllMoves = knowsAllMoves(epoch, previousEpoch);
+        resumeClients(connection -> servesClients && (knowsAllMoves || isLocal(connection)));
+        responses.endBarriers();
         lastEpoch = epoch;
         lastRoleFenced = role.fencesSessions();
     }
@@ -163,16 +171,16 @@ public final class RoleTransitions implements TimedTask {
     }
 
     /**
-     * If {@code keep} is true, keeps the waiting connections and retries those of their requests that have no
-     * transaction in the log. Otherwise closes the connections.
+     * Keeps the chosen connections if possible, and retries those of their requests that have no transaction in the
+     * log. Closes the other connections.
      */
-    private void resumeClients(boolean keep) {
+    private void resumeClients(Predicate<ClientConnection> keep) {
         int clients = 0;
         for (ClientConnection connection : connections) {
             if (connection.session() == null || connection.isAbandoned()) {
                 continue;
             }
-            if (keep && sessions.canRetain(connection)) {
+            if (keep.test(connection) && sessions.canRetain(connection)) {
                 clients++;
                 sessions.retain(connection);
                 retryUndecided(connection);
@@ -183,6 +191,12 @@ public final class RoleTransitions implements TimedTask {
         if (clients > 0) {
             LOG.info("Kept {} client connections across the election", clients);
         }
+    }
+
+    /** Returns whether a connection has a local session, which cannot have moved to another member. */
+    private static boolean isLocal(ClientConnection connection) {
+        Session<ClientConnection> session = connection.session();
+        return session != null && session.isLocal();
     }
 
     private void retryUndecided(ClientConnection connection) {
@@ -216,8 +230,7 @@ public final class RoleTransitions implements TimedTask {
         role.become(Role.LOOKING, 0);
         lookingCount++;
         sinceMillis = clock.monotonicMillis();
-        responses.abandon(proposals.queue(), ClientConnection::isClosed);
-        proposals.endEpoch(loggedZxid);
+        discardProposalsAfter(loggedZxid);
         forwarder.end(replies);
         moves.end();
         leader.end();
@@ -226,8 +239,15 @@ public final class RoleTransitions implements TimedTask {
         ended.run();
         disconnectClients(
                 "their connections cannot be kept across the election",
-                connection -> !lastRoleFenced || !sessions.canRetain(connection));
+                connection -> !(lastRoleFenced || isLocal(connection)) || !sessions.canRetain(connection));
         startLeaderWait(sinceMillis);
+    }
+
+    /** Discards the proposals that are not in the log. Their clients wait for the next role, as for a forwarded write. */
+    void discardProposalsAfter(long zxid) {
+        responses.abandon(proposals.queue(), ClientConnection::isClosed);
+        proposals.endEpoch(zxid);
+        forwarder.discardMovesAfter(zxid);
     }
 
     /** Returns whether clients are waiting for a leader, in which case their requests stay queued. */
@@ -258,6 +278,7 @@ public final class RoleTransitions implements TimedTask {
     private void endReadOnly() {
         if (readOnly.end()) {
             sessions.end();
+            sessions.local().end();
             disconnectClients("read-only mode has ended", connection -> true);
         }
     }
@@ -295,6 +316,7 @@ public final class RoleTransitions implements TimedTask {
     void prepareForReload() {
         endReadOnly();
         endWait("the server state is being reloaded");
+        sessions.local().endUpgrades();
         startLeaderWait(clock.monotonicMillis());
     }
 }

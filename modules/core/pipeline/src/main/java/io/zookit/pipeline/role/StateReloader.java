@@ -57,6 +57,20 @@ public final class StateReloader {
         this.recovery = recovery;
     }
 
+    /**
+     * Removes the transactions after a zxid. The state contains some of them only if it was recovered from the log, so
+     * a member that has been serving keeps its state and its clients.
+     */
+    public void truncated(long lastZxid) {
+        if (state.tree().lastZxid() > lastZxid) {
+            reload();
+        } else {
+            roles.discardProposalsAfter(lastZxid);
+            consensus.stateReloaded();
+        }
+    }
+
+    /** Rebuilds the state from the newest snapshot and the log. */
     public void reload() {
         roles.prepareForReload();
         // Release the old state first, because the heap may not hold both.

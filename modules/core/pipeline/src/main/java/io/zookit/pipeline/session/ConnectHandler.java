@@ -149,7 +149,7 @@ public final class ConnectHandler {
     private void resume(ClientConnection connection, ConnectRequest request, int timeoutMillis) {
         Session<ClientConnection> local = localSessions.find(request.sessionId());
         boolean matches = passwords.matches(request.sessionId(), request.password());
-        if (role.readsOnly() && (local == null || !matches)) {
+        if (role.readsOnly() && (local == null || !local.isLocal() || !matches)) {
             // Do not report the session as expired: it may still be alive on servers that have a leader.
             replies.close(connection);
         } else if (!matches) {

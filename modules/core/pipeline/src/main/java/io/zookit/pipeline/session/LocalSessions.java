@@ -16,26 +16,31 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.session.SessionExpiry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles local sessions, which exist on one server only. They are created and closed without a transaction, this
- * server tracks their timeouts, and they end when this server's role changes. Clients with a local session can write
- * like other clients, but creating an ephemeral znode either upgrades the session to a global one or fails.
+ * Handles local sessions, which exist on one server only. They are created and closed without a transaction, and this
+ * server tracks their timeouts. Clients with a local session can write like other clients, but creating an ephemeral
+ * znode either upgrades the session to a global one or fails.
  *
  * <pre>
  *   open ──► local ──── upgrade ────► upgrading ──── createSession applied ────► global, in ReplicaState.sessions
- *              │                          │
- *              └── close, timeout ──► ◄───┴── the role ends
+ *              ▲                          │
+ *              └── a later epoch starts ──┘
  * </pre>
  *
  * <p>A client that reconnects during an upgrade waits here until createSession is applied. The leader may not have
  * received the upgrade yet, and would then report the session as expired.
  *
- * <p>Apache ZooKeeper also ends local sessions at every election, so all members of a mixed ensemble behave alike.
+ * <p>Local sessions survive an election. Once this server serves in a later epoch, each earlier request has either been
+ * applied or will never execute. They end if this server rejoins the same leader, which may still execute requests from
+ * the lost connection, and when read-only mode ends.
  *
  * <p>A leader treats an unknown session as a learner's local session unless the session id contains the leader's own
  * server id. While local sessions are enabled, a write of an expired session may therefore still be executed, unless
@@ -130,6 +135,7 @@ public final class LocalSessions {
     private void upgrade(Session<ClientConnection> session) {
         LOG.debug("Upgrading local session 0x{} to a global session", Long.toHexString(session.id()));
         session.becomeGlobal();
+        session.loggedTimeoutMillis(session.timeoutMillis());
         if (role.forwards()) {
             expiry.remove(session.id());
         }
@@ -179,11 +185,41 @@ public final class LocalSessions {
         }
     }
 
-    /** Removes all local sessions when a role or read-only mode ends. The caller closes their connections. */
-    void end() {
+    /** Gives each session its full timeout when a later epoch starts, and reverts the upgrades that were not committed. */
+    public void continueInNewEpoch(long nowMillis) {
         for (Session<ClientConnection> session : state.localSessions()) {
-            expiry.remove(session.id());
+            if (!session.isLocal()) {
+                session.becomeLocal();
+                session.stayOpen();
+                if (session.connection() != null) {
+                    SessionLeases.waive(session.connection());
+                }
+            }
+            expiry.touch(session.id(), session.timeoutMillis(), nowMillis);
         }
-        state.localSessions().clear();
+    }
+
+    /**
+     * Removes the sessions that are being upgraded, because the state is about to be replaced. The new state shows
+     * whether such a session is global, but not whether it has been global and has ended.
+     */
+    public void endUpgrades() {
+        removeIf(session -> !session.isLocal());
+    }
+
+    /** Removes all local sessions. The caller closes their connections. */
+    public void end() {
+        removeIf(session -> true);
+    }
+
+    private void removeIf(Predicate<Session<ClientConnection>> chosen) {
+        List<Session<ClientConnection>> sessions = new ArrayList<>();
+        state.localSessions().forEach(sessions::add);
+        for (Session<ClientConnection> session : sessions) {
+            if (chosen.test(session)) {
+                expiry.remove(session.id());
+                state.localSessions().remove(session.id());
+            }
+        }
     }
 }

@@ -103,6 +103,11 @@ public final class SessionLeases implements TimedTask {
         connection.leaseEndNanos(Long.MIN_VALUE);
     }
 
+    /** Lets a connection get responses without a lease, because its session is local. */
+    static void waive(ClientConnection connection) {
+        connection.leaseEndNanos(Long.MAX_VALUE);
+    }
+
     /**
      * Queues a connection for the next renewal.
      *

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
 import io.zookit.monitoring.Statistics;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.operation.Request;
@@ -74,6 +75,9 @@ public final class SessionLifecycle {
     /** The connections that are trying to resume a session whose close is proposed, by session id. */
     private final Map<Long, List<ClientConnection>> awaitingClose = new HashMap<>();
 
+    /** The connections that resume a session once its longer timeout is logged, by session id. */
+    private final Map<Long, ClientConnection> awaitingTimeout = new HashMap<>();
+
     private long nowMillis;
     /** Whether the latest expiry check ran so late that this server must have been paused. */
     private boolean resumedFromPause;
@@ -119,7 +123,8 @@ public final class SessionLifecycle {
     public void begin(long millis) {
         nowMillis = millis;
         for (Session<ClientConnection> session : state.sessions()) {
-            expiry.touch(session.id(), session.timeoutMillis(), millis);
+            // The client may have negotiated the longer timeout with another member.
+            expiry.touch(session.id(), Math.max(session.timeoutMillis(), session.loggedTimeoutMillis()), millis);
         }
         int ttlOwners = 0;
         for (long owner : state.tree().ephemeralsBySession().keySet()) {
@@ -142,7 +147,6 @@ public final class SessionLifecycle {
     public void end() {
         expired.clear();
         replication.roleEnded();
-        localSessions.end();
         for (List<ClientConnection> connections : awaitingClose.values()) {
             connections.forEach(replies::close);
         }
@@ -151,6 +155,11 @@ public final class SessionLifecycle {
             expiry.remove(session.id());
             session.stayOpen();
         }
+    }
+
+    /** Returns the sessions that exist only on this server. */
+    public LocalSessions local() {
+        return localSessions;
     }
 
     /**
@@ -184,17 +193,26 @@ public final class SessionLifecycle {
         awaitingClose.computeIfAbsent(sessionId, unused -> new ArrayList<>()).add(connection);
     }
 
-    /** Handles an applied createSession transaction. The client may have disconnected by now. */
+    /**
+     * Handles an applied createSession transaction. The client may have disconnected by now. For an existing session,
+     * the transaction only records a longer timeout.
+     */
     public void opened(long sessionId, int timeoutMillis, InFlight write) {
+        Session<ClientConnection> existing = state.sessions().find(sessionId);
+        if (existing != null) {
+            timeoutLogged(existing, timeoutMillis, write.connection());
+            return;
+        }
         Session<ClientConnection> upgraded = localSessions.upgraded(sessionId);
         Session<ClientConnection> session = upgraded == null
                 ? state.sessions().add(sessionId, timeoutMillis)
                 : state.sessions().add(upgraded);
+        session.loggedTimeoutMillis(timeoutMillis);
         if (role.leads()) {
             expiry.touch(sessionId, timeoutMillis, clock.monotonicMillis());
         }
         replication.created(session);
-        if (upgraded != null && session.connection() != null && role.fencesSessions()) {
+        if (upgraded != null && session.connection() != null && (role.fencesSessions() || !role.serves())) {
             // The session needed no lease while it was local, but it does now. Revoking the lease makes the session's
             // next request wait for the first renewal.
             SessionLeases.revoke(session.connection());
@@ -203,6 +221,15 @@ public final class SessionLifecycle {
                 write.connection() == null ? replication.takeWaitingConnection(sessionId) : write.connection();
         if (connection != null && !connection.isClosed()) {
             attachNew(connection, session);
+        }
+    }
+
+    private void timeoutLogged(
+            Session<ClientConnection> session, int timeoutMillis, @Nullable ClientConnection resuming) {
+        session.loggedTimeoutMillis(timeoutMillis);
+        if (resuming != null && awaitingTimeout.remove(session.id(), resuming) && !resuming.isClosed()) {
+            session.timeoutMillis(timeoutMillis);
+            attach(resuming, session);
         }
     }
 
@@ -249,8 +276,24 @@ public final class SessionLifecycle {
             // propose expiring a session before it detects that it was replaced, and that proposal never commits.
             awaitEnd(connection, session.id());
         } else {
-            resume(connection, session, timeoutMillis);
+            ClientConnection superseded = awaitingTimeout.remove(session.id());
+            if (superseded != null) {
+                replies.close(superseded);
+            }
+            if (role.isStandalone() && timeoutMillis > session.loggedTimeoutMillis()) {
+                logTimeout(connection, session, timeoutMillis);
+            } else {
+                resume(connection, session, timeoutMillis);
+            }
         }
+    }
+
+    /** Logs a longer timeout, so that it survives a restart. The client gets its connect response afterwards. */
+    private void logTimeout(ClientConnection connection, Session<ClientConnection> session, int timeoutMillis) {
+        disconnect(session.revoke());
+        expiry.touch(session.id(), timeoutMillis, clock.monotonicMillis());
+        awaitingTimeout.put(session.id(), connection);
+        propose.propose(propose.nextHeader(session.id(), 0), new Txn.CreateSession(timeoutMillis), connection, null);
     }
 
     /** Resumes a session without a move transaction. The new connection gets no response until the session's earlier writes are applied. */
@@ -280,7 +323,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns whether a connection can be kept across an election: the connection is still attached to a global
+     * Returns whether a connection can be kept across an election: the connection is still attached to its
      * session, and has no deferred requests other than those that wait for a lease.
      */
     public boolean canRetain(ClientConnection connection) {
@@ -289,7 +332,7 @@ public final class SessionLifecycle {
         Request first = deferred == null ? null : deferred.first();
         return session != null
                 && session.connection() == connection
-                && state.sessions().find(session.id()) == session
+                && state.findSession(session.id()) == session
                 && (first == null || !connection.hasLeaseAt(first.receivedNanos()));
     }
 
@@ -300,7 +343,9 @@ public final class SessionLifecycle {
     public void retain(ClientConnection connection) {
         Session<ClientConnection> session = Objects.requireNonNull(connection.session(), "session");
         connection.session(session, role.term());
-        replication.retained(session);
+        if (!session.isLocal()) {
+            replication.retained(session);
+        }
         if (!connection.hasLeaseAt(connection.activeNanos())) {
             touch(connection, clock.monotonicNanos());
         }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,9 +31,13 @@ import org.slf4j.LoggerFactory;
 final class SnapshotWriteJob implements Workers.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriteJob.class);
 
+    /** How often a finished snapshot checks whether the log has reached its zxid. */
+    private static final long LOG_POLL_MILLIS = 10;
+
     private final Storage storage;
     private final Set<Long> read;
     private final long zxid;
+    private final BooleanSupplier isLogged;
     private final List<OpenSession> sessions;
     private final SnapshotOptions options;
     private final ServerClock clock;
@@ -56,11 +61,14 @@ final class SnapshotWriteJob implements Workers.Job {
      *
      * @param read the zxids of the snapshots that this process has verified by reading them; used only by the
      *     worker
+     * @param isLogged whether the log is durable up to the zxid. An ensemble member may apply a transaction earlier,
+     *     but a snapshot that is ahead of the log would leave a gap in the log after a crash
      */
     SnapshotWriteJob(
             Storage storage,
             Set<Long> read,
             long zxid,
+            BooleanSupplier isLogged,
             List<OpenSession> sessions,
             SnapshotOptions options,
             ServerClock clock,
@@ -70,6 +78,7 @@ final class SnapshotWriteJob implements Workers.Job {
         this.storage = storage;
         this.read = read;
         this.zxid = zxid;
+        this.isLogged = isLogged;
         this.sessions = sessions;
         this.options = options;
         this.clock = clock;
@@ -152,6 +161,9 @@ final class SnapshotWriteJob implements Workers.Job {
 
     @Override
     public long work() {
+        if (complete && !aborted && chunks.isEmpty() && !isLogged.getAsBoolean()) {
+            return LOG_POLL_MILLIS;
+        }
         boolean ends = true;
         try {
             ends = aborted || !write();
@@ -197,7 +209,7 @@ final class SnapshotWriteJob implements Workers.Job {
             next.writeTo(current, () -> aborted);
             waitingBytes.addAndGet(-next.bytes());
             announce.run();
-        } else if (everythingAdded) {
+        } else if (everythingAdded && isLogged.getAsBoolean()) {
             current.end(digest);
             written();
             return false;

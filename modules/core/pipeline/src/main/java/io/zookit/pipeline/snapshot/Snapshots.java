@@ -19,6 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +60,7 @@ public final class Snapshots implements AutoCloseable {
     private final Storage storage;
     private final LogGrowthCounter logGrowth;
     private final Runnable rollLog;
+    private final LongSupplier syncedZxid;
     private final Runnable announce;
     private final ServerClock clock;
     private final Workers workers;
@@ -66,6 +69,10 @@ public final class Snapshots implements AutoCloseable {
     private final SnapshotOptions options;
 
     private final Runnable announceTaken;
+
+    /** The zxid of the state when it was loaded from the storage, up to which everything is durable. */
+    private long recoveredZxid;
+
     private int transactionsWanted;
     private long transactionsBefore;
     private long bytesBefore;
@@ -111,6 +118,7 @@ public final class Snapshots implements AutoCloseable {
      * @param diskSpace determines whether a snapshot fits on the disk
      * @param logGrowth counts what was logged since the snapshot from which the server recovered
      * @param rollLog requests a new log file
+     * @param syncedZxid supplies the zxid of the last log sync, on any thread
      * @param announce schedules a cycle of the state thread
      * @param announceTaken called by the worker when it has completed a snapshot
      */
@@ -120,6 +128,7 @@ public final class Snapshots implements AutoCloseable {
             Storage storage,
             LogGrowthCounter logGrowth,
             Runnable rollLog,
+            LongSupplier syncedZxid,
             Runnable announce,
             Runnable announceTaken,
             Workers workers,
@@ -132,6 +141,8 @@ public final class Snapshots implements AutoCloseable {
         this.storage = storage;
         this.logGrowth = logGrowth;
         this.rollLog = rollLog;
+        this.syncedZxid = syncedZxid;
+        this.recoveredZxid = state.tree().lastZxid();
         this.announce = announce;
         this.announceTaken = announceTaken;
         this.workers = workers;
@@ -222,6 +233,7 @@ public final class Snapshots implements AutoCloseable {
         transactionsBefore = logGrowth.transactions() - replayed;
         bytesBefore = logGrowth.bytes() - replayedBytes;
         changesBefore = 0;
+        recoveredZxid = state.tree().lastZxid();
         budgetNanos = recoveredBudgetNanos();
     }
 
@@ -314,9 +326,11 @@ public final class Snapshots implements AutoCloseable {
         List<SnapshotWriteJob.OpenSession> sessions = new ArrayList<>();
         state.sessions()
                 .forEach(session ->
-                        sessions.add(new SnapshotWriteJob.OpenSession(session.id(), session.timeoutMillis())));
+                        sessions.add(new SnapshotWriteJob.OpenSession(session.id(), session.loggedTimeoutMillis())));
+        long zxid = state.tree().lastZxid();
+        BooleanSupplier isLogged = zxid == recoveredZxid ? () -> true : () -> syncedZxid.getAsLong() >= zxid;
         SnapshotWriteJob started = new SnapshotWriteJob(
-                storage, read, state.tree().lastZxid(), sessions, options, clock, statistics, announce, announceTaken);
+                storage, read, zxid, isLogged, sessions, options, clock, statistics, announce, announceTaken);
         if (!start(started)) {
             return;
         }

@@ -131,18 +131,14 @@ public final class OutstandingProposals {
     }
 
     /**
-     * Discards the unlogged proposals when a role ends. No other server has received those proposals. Logged proposals
-     * are kept because they may still be committed.
+     * Discards the proposals that are not in the log, when a role ends or the log is truncated. Logged proposals are
+     * kept because they may still be committed.
      *
      * @param loggedZxid the newest zxid that was sent to the log
      */
     public void endEpoch(long loggedZxid) {
-        for (Iterator<InFlight> writes = proposed.iterator(); writes.hasNext(); ) {
-            InFlight write = writes.next();
-            if (write.readyZxid() > loggedZxid) {
-                writes.remove();
-                lose(write);
-            }
+        while (!proposed.isEmpty() && proposed.getLast().readyZxid() > loggedZxid) {
+            lose(proposed.removeLast());
         }
         lastZxid = loggedZxid;
         state.pending().clear();
@@ -156,7 +152,7 @@ public final class OutstandingProposals {
         write.markUndecided();
         ClientConnection connection = write.connection();
         if (connection != null) {
-            connection.forwardedWrites().add(write);
+            connection.forwardedWrites().addFirst(write);
             forwarded++;
         }
     }

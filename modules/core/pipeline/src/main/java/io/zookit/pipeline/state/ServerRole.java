@@ -15,6 +15,7 @@ import java.util.Locale;
  */
 public final class ServerRole {
     private final boolean standalone;
+    private final boolean retriesAfterLeading;
     private volatile Role role = Role.LOOKING;
     private volatile long firstZxid;
     private volatile boolean readOnly;
@@ -28,6 +29,17 @@ public final class ServerRole {
      * @param standalone whether the server is standalone
      */
     public ServerRole(boolean standalone) {
+        this(standalone, false);
+    }
+
+    /**
+     * Creates the role of a server that has no leader yet.
+     *
+     * @param retriesAfterLeading whether a former leader forwards the writes that it could not commit, instead of
+     *     closing their connections. That costs a copy of each write, but a local session rarely survives a disconnect
+     */
+    public ServerRole(boolean standalone, boolean retriesAfterLeading) {
+        this.retriesAfterLeading = retriesAfterLeading;
         this.standalone = standalone;
     }
 
@@ -122,7 +134,7 @@ public final class ServerRole {
      * which another server may win.
      */
     public boolean mayForward() {
-        return forwards() || (role == Role.LOOKING && !standalone);
+        return !standalone && (role != Role.LEADING || retriesAfterLeading);
     }
 
     /** Returns ZooKeeper's name for the role, such as {@code leading}. */

@@ -30,7 +30,7 @@ class OrphanedWritesTest {
 
     @BeforeEach
     void follow() {
-        fixture.role.become(Role.FOLLOWING, 1);
+        fixture.role.become(Role.FOLLOWING, 1, true);
     }
 
     private Client leavesBehind(int xid, String path) {

@@ -36,9 +36,9 @@ class RoleTransitionsTest {
     private final PipelineFixture fixture = new PipelineFixture();
     private final Set<ClientConnection> connections = new HashSet<>();
     private final DeferredRequests deferredRequests = fixture.deferredRequests;
-    private final RoleTransitions transitions = roleStep();
+    private final RoleTransitions transitions = transitions(fixture, connections);
 
-    private RoleTransitions roleStep() {
+    static RoleTransitions transitions(PipelineFixture fixture, Set<ClientConnection> connections) {
 
         ContainerReaper reaper =
                 new ContainerReaper(fixture.server, fixture.proposals, fixture.propose, new ReaperPolicy(60_000, 1, 0));
@@ -201,6 +201,23 @@ class RoleTransitionsTest {
         assertTrue(first.connection.isAbandoned());
         assertEquals(0, first.connection.waitingCount());
         assertTrue(fixture.sessions.owns(second.connection));
+    }
+
+    @Test
+    void truncatedWritesAreResubmittedInOrderOnTheSameConnection() {
+        Client client = open();
+        long kept = fixture.proposals.lastZxid();
+        write(client, 0);
+        fixture.write(client, OpCode.CREATE2, PipelineFixture.create("/b", false));
+        endRole();
+        transitions.discardProposalsAfter(kept);
+        assertEquals(
+                OpCode.CREATE,
+                client.connection.forwardedWrites().element().request().code());
+        begin(Role.FOLLOWING, 2, kept);
+        List<OpCode> again = new ArrayList<>();
+        deferredRequests.resumeReady(0, (connection, request) -> again.add(request.code()));
+        assertEquals(List.of(OpCode.CREATE, OpCode.CREATE2), again);
     }
 
     @Test

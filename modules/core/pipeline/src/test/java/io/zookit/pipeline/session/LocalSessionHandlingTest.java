@@ -284,7 +284,7 @@ class LocalSessionHandlingTest {
     void localSessionsEndWithTheRole() {
         follow();
         Client client = fixture.open();
-        fixture.sessions.end();
+        fixture.localSessions.end();
         assertEquals(0, fixture.state.localSessions().size());
         fixture.role.become(Role.LEADING, 2);
         assertTrue(fixture.resume(client.sessionId()).transport.isClosed());

@@ -3,6 +3,7 @@ package io.zookit.pipeline.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
@@ -10,8 +11,10 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.ensemble.MoveRecords;
+import io.zookit.session.Session;
 import io.zookit.spi.consensus.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,63 @@ class SessionMovesTest {
 
         assertTrue(pending.isUndecided());
         assertEquals(0, client.connection.waitingCount());
+    }
+
+    @Test
+    void withoutFencingAWriteAtAnotherMemberIsNotTakenForAPendingOne() {
+        become(Role.FOLLOWING, false);
+        Client client = fixture.resume(SESSION);
+        fixture.resumer.revalidated(SESSION, true);
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
+        int cxid = fixture.consensus.lastForwarded().cxid();
+        InFlight pending = client.connection.waiting().element();
+
+        fixture.commitFromLeader(SESSION, pending.request().xid(), new Txn.Rejected(ErrorCode.NO_NODE.code()));
+        assertTrue(pending.isUndecided(), "a write with the same xid");
+        fixture.commitFromLeader(SESSION, cxid, new Txn.Multi(List.of()));
+        assertTrue(pending.isUndecided(), "a write of another type whose xid equals the cxid");
+        fixture.commitFromLeader(SESSION, cxid, MOVED);
+        assertTrue(client.transport.isClosed());
+    }
+
+    /** An Apache ZooKeeper observer master matches each response with its oldest request only. */
+    @Test
+    void revalidationsAreAnsweredInOrderAcrossSessions() {
+        become(Role.LEADING, true);
+        fixture.leader.revalidate(LEARNER, SESSION, PipelineFixture.TIMEOUT_MILLIS);
+        fixture.leader.revalidate(LEARNER, SESSION + 1, PipelineFixture.TIMEOUT_MILLIS);
+        assertEquals(List.of("propose Rejected 0x200000000000001"), fixture.consensus.drainCalls());
+        fixture.commit();
+        fixture.leader.processQueued();
+        assertEquals(
+                List.of("revalidated 0x200000000000001 true", "revalidated 0x200000000000002 false"),
+                fixture.consensus.drainCalls());
+    }
+
+    @Test
+    void aLongerTimeoutIsLoggedOnceBeforeTheClientIsConnected() {
+        fixture.role.become(Role.LEADING, 1, true);
+        Session<ClientConnection> session = fixture.state.sessions().add(SESSION, PipelineFixture.TIMEOUT_MILLIS / 2);
+        Client client = fixture.resume(SESSION);
+        assertEquals(3, fixture.proposals.queue().size());
+        fixture.commit();
+        assertTrue(fixture.sessions.owns(client.connection));
+        assertSame(session, client.connection.session());
+        assertEquals(PipelineFixture.TIMEOUT_MILLIS, session.loggedTimeoutMillis());
+        fixture.resume(SESSION);
+        assertEquals(1, fixture.proposals.queue().size());
+    }
+
+    @Test
+    void aNewLeaderGrantsTheTimeoutThatWasNegotiatedWithAnotherMember() {
+        become(Role.FOLLOWING, true);
+        fixture.commitFromLeader(SESSION, 0, new Txn.CreateSession(10 * PipelineFixture.TIMEOUT_MILLIS));
+        fixture.role.become(Role.LEADING, 2, true);
+        fixture.sessions.begin(fixture.clock.monotonicMillis());
+        fixture.pass(10 * PipelineFixture.TIMEOUT_MILLIS - 1);
+        assertFalse(fixture.state.sessions().find(SESSION).isClosing());
+        fixture.pass(2);
+        assertTrue(fixture.state.sessions().find(SESSION).isClosing());
     }
 
     @Test

@@ -27,6 +27,7 @@ class SnapshotWriteJobTest {
 
     private final List<String> calls = new ArrayList<>();
     private final Statistics statistics = new Statistics();
+    private boolean logged = true;
 
     /** Answers the named calls, and does nothing for all others. */
     private <T> T of(Class<T> type, Map<String, Supplier<Object>> answers) {
@@ -47,6 +48,7 @@ class SnapshotWriteJobTest {
                 of(Storage.class, Map.of("snapshots", () -> store, "log", () -> of(TransactionLog.class, Map.of()))),
                 new HashSet<>(),
                 ZXID,
+                () -> logged,
                 List.of(),
                 new SnapshotOptions(SnapshotPolicy.byTransactions(1), 3, false),
                 ServerClock.system(),
@@ -72,6 +74,18 @@ class SnapshotWriteJobTest {
         assertTrue(calls.indexOf("taken") < calls.indexOf("retain") && calls.contains("taken"), calls::toString);
         assertEquals(0, statistics.snapshotFailures().get());
         assertEquals(ZXID, statistics.lastSnapshot().zxid());
+    }
+
+    @Test
+    void aSnapshotIsCompletedOnlyWhenTheLogHasReachedIt() {
+        logged = false;
+        SnapshotWriteJob job = writing(Map.of("write", () -> of(SnapshotWriter.class, Map.of()), "zxids", List::of));
+        job.finish();
+        assertTrue(job.work() > 0);
+        assertFalse(calls.contains("end"));
+        logged = true;
+        run(job);
+        assertTrue(calls.contains("end"));
     }
 
     private boolean purgesLogWith(List<Long> snapshots) {

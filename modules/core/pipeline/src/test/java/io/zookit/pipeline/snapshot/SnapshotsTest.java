@@ -151,6 +151,7 @@ class SnapshotsTest {
                 storage,
                 log,
                 () -> {},
+                () -> Long.MAX_VALUE,
                 () -> {},
                 () -> {},
                 worker,

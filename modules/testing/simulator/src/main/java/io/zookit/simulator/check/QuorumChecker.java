@@ -12,8 +12,7 @@ import java.util.TreeSet;
 /**
  * Checks invariant I5: a committed transaction is durable in the logs of a quorum of voters. Stopped servers count
  * toward the quorum. A server that was wiped after logging the transaction also counts, because a wiped server does not
- * vote. A reconfiguration needs quorums of both the old and the new membership. Checks invariant I6: a server applies
- * only transactions that are durable on its own disk.
+ * vote. A reconfiguration needs quorums of both the old and the new membership.
  */
 final class QuorumChecker implements Checker {
     private final List<? extends ServerView> servers;
@@ -26,10 +25,6 @@ final class QuorumChecker implements Checker {
 
     @Override
     public void applied(ServerView server, StoredTxn txn, LoggedTxn logged, long digest, boolean isNew) {
-        if (!server.storage().isDurable(txn.zxid())) {
-            throw server.breaks(
-                    "I6", "applied " + Zxid.text(txn.zxid()) + ", which a loss of power would take from it");
-        }
         if (isNew) {
             requireQuorum(members.now(), server, txn);
             Membership next = CommittedMemberships.in(txn);

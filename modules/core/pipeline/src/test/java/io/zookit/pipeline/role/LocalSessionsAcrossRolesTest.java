@@ -1,0 +1,123 @@
+package io.zookit.pipeline.role;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.spi.consensus.Role;
+import java.util.HashSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which local sessions of a follower survive an election. */
+class LocalSessionsAcrossRolesTest {
+    private final PipelineFixture fixture = new PipelineFixture(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+    private final Set<ClientConnection> connections = new HashSet<>();
+    private final RoleTransitions transitions = RoleTransitionsTest.transitions(fixture, connections);
+    private Client client;
+
+    @BeforeEach
+    void connect() {
+        follow(1);
+        client = fixture.open();
+        connections.add(client.connection);
+    }
+
+    private void follow(long epoch) {
+        transitions.begin(Role.FOLLOWING, epoch, fixture.proposals.lastZxid(), OptionalLong.of(epoch - 1));
+    }
+
+    private void loseLeader() {
+        transitions.end(0, fixture.proposals.lastZxid(), () -> {});
+    }
+
+    private void requestUpgrade() {
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/lock", true));
+    }
+
+    @Test
+    void theSessionKeepsItsConnectionEvenIfAnEpochWasMissed() {
+        loseLeader();
+        follow(3);
+        assertTrue(fixture.sessions.owns(client.connection));
+    }
+
+    @Test
+    void theElectionDoesNotCountTowardTheTimeout() {
+        loseLeader();
+        fixture.pass(2L * PipelineFixture.TIMEOUT_MILLIS);
+        follow(2);
+        fixture.pass(PipelineFixture.TIMEOUT_MILLIS - 1);
+        assertNotNull(fixture.state.findSession(client.sessionId()));
+        fixture.pass(2);
+        assertNull(fixture.state.findSession(client.sessionId()));
+    }
+
+    /** That leader may still execute the writes that it received over the lost connection. */
+    @Test
+    void theSessionEndsWhenTheServerRejoinsTheSameLeader() {
+        loseLeader();
+        follow(1);
+        assertTrue(client.transport.isClosed());
+        assertEquals(0, fixture.state.localSessions().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aResumedSessionDoesNotWaitForAWriteOfTheEndedRole(long nextEpoch) {
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
+        fixture.logFromLeader(client.sessionId(), 1, new Txn.Rejected(ErrorCode.NO_NODE.code()));
+        Client resumed = fixture.resume(client.sessionId());
+        connections.add(resumed.connection);
+        assertEquals(1, resumed.connection.waitingCount());
+        loseLeader();
+        transitions.discardProposalsAfter(0);
+        follow(nextEpoch);
+        assertEquals(0, resumed.connection.waitingCount());
+        fixture.commitFromLeader(0, 0, new Txn.Rejected(ErrorCode.NO_NODE.code()));
+    }
+
+    @Test
+    void anUpgradeThatWasNotCommittedIsReverted() {
+        requestUpgrade();
+        loseLeader();
+        follow(2);
+        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(client.connection.session().isLocal());
+        assertTrue(client.connection.hasLeaseAt(Long.MAX_VALUE));
+    }
+
+    @Test
+    void aSessionWhoseUpgradeCommitsDuringTheElectionNeedsALease() {
+        requestUpgrade();
+        loseLeader();
+        fixture.logFromLeader(client.sessionId(), 0, new Txn.CreateSession(PipelineFixture.TIMEOUT_MILLIS));
+        follow(2);
+        assertTrue(fixture.sessions.owns(client.connection));
+        assertFalse(client.connection.session().isLocal());
+        assertFalse(client.connection.hasLeaseAt(fixture.clock.monotonicNanos()));
+    }
+
+    /** The snapshot does not show whether the session was global for a while and has expired. */
+    @Test
+    void anUpgradingSessionIsNotRevivedAfterASnapshot() {
+        requestUpgrade();
+        loseLeader();
+        transitions.prepareForReload();
+        follow(2);
+        assertNull(fixture.state.findSession(client.sessionId()));
+    }
+}

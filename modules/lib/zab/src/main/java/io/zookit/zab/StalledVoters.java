@@ -1,0 +1,71 @@
+package io.zookit.zab;
+
+import java.util.function.LongPredicate;
+
+/**
+ * Decides how a leader responds to voters whose disks have made no progress for {@code syncLimit}. Disconnecting a
+ * voter or stepping down also disconnects clients, so the leader does either only if the remaining voters could then
+ * commit. While the disks of a quorum are stalled, every member keeps serving reads and pings.
+ *
+ * <p>A voter is <em>slow</em> after half of {@code syncLimit} without progress. Slow voters are not counted on as
+ * replacements, because disks that stall together do not reach the limit at the same instant.
+ */
+final class StalledVoters {
+    private final Core core;
+    private final Learners learners;
+    private final Broadcast broadcast;
+
+    /** The last time at which too many voters were slow. Followers get a full {@code syncLimit} after it. */
+    private long quorumStalledMillis = Long.MIN_VALUE;
+
+    StalledVoters(Core core, Learners learners, Broadcast broadcast) {
+        this.core = core;
+        this.learners = learners;
+        this.broadcast = broadcast;
+    }
+
+    /** Disconnects the followers that have not acknowledged a proposal within {@code syncLimit}. */
+    void dropFollowers() {
+        if (!quorumIsProgressing(id -> true)) {
+            quorumStalledMillis = core.nowMillis();
+        }
+        long sinceMillis = core.nowMillis() - core.settings.syncMillis();
+        for (Learner learner : learners.copy()) {
+            if (quorumStalledMillis < sinceMillis && owesAckSince(learner, sinceMillis)) {
+                learners.drop(learner, "has not acknowledged a proposal within syncLimit");
+            }
+        }
+    }
+
+    /** Returns whether the leader's own stalled disk holds up writes that another leader could commit. */
+    boolean leaderMustStepDown() {
+        if (!core.storageIsStalled()) {
+            return false;
+        }
+        if (!broadcast.hasBegun()) {
+            return true;
+        }
+        boolean commits = !core.log.isBacklogFull() && quorumIsProgressing(learners::hasHistory);
+        return !commits && quorumIsProgressing(id -> learners.ofVoter(id) != null || core.election.isLinked(id));
+    }
+
+    /** Returns whether the candidates that are not known to be slow form a quorum. */
+    private boolean quorumIsProgressing(LongPredicate candidates) {
+        return core.quorum().holds(id -> candidates.test(id) && !isSlow(id));
+    }
+
+    private boolean isSlow(long serverId) {
+        if (serverId == core.serverId()) {
+            return core.storage.isSlow(core.nowMillis());
+        }
+        Learner learner = learners.ofVoter(serverId);
+        return learner != null && owesAckSince(learner, core.nowMillis() - core.settings.syncMillis() / 2);
+    }
+
+    private boolean owesAckSince(Learner learner, long sinceMillis) {
+        return learner.step() == Learner.Step.SERVING
+                && !learner.isObserver()
+                && learner.ackedZxid() < broadcast.lastProposed()
+                && learner.progressMillis() < sinceMillis;
+    }
+}
