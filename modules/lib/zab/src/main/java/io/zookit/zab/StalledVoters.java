@@ -11,11 +11,17 @@ import java.util.function.LongPredicate;
  * replacements, because disks that stall together do not reach the limit at the same instant.
  */
 final class StalledVoters {
+    /**
+     * The number of {@code syncLimit} periods that a Zookit follower may take for an acknowledgement. Starting a log
+     * file takes up to that many fsyncs. Unlike an Apache follower, it also limits the memory for unlogged proposals.
+     */
+    private static final int ZOOKIT_FOLLOWER_PERIODS = 5;
+
     private final Core core;
     private final Learners learners;
     private final Broadcast broadcast;
 
-    /** The last time at which too many voters were slow. Followers get a full {@code syncLimit} after it. */
+    /** The last time at which too many voters were slow. The time limit of a follower counts from then at the earliest. */
     private long quorumStalledMillis = Long.MIN_VALUE;
 
     StalledVoters(Core core, Learners learners, Broadcast broadcast) {
@@ -24,13 +30,14 @@ final class StalledVoters {
         this.broadcast = broadcast;
     }
 
-    /** Disconnects the followers that have not acknowledged a proposal within {@code syncLimit}. */
+    /** Disconnects the followers that have not acknowledged a proposal in time. */
     void dropFollowers() {
         if (!quorumIsProgressing(id -> true)) {
             quorumStalledMillis = core.nowMillis();
         }
-        long sinceMillis = core.nowMillis() - core.settings.syncMillis();
         for (Learner learner : learners.copy()) {
+            int periods = learner.supportsSupervision() ? ZOOKIT_FOLLOWER_PERIODS : 1;
+            long sinceMillis = core.nowMillis() - periods * core.settings.syncMillis();
             if (quorumStalledMillis < sinceMillis && owesAckSince(learner, sinceMillis)) {
                 learners.drop(learner, "has not acknowledged a proposal within syncLimit");
             }

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.ensemble;
 
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -49,6 +50,16 @@ final class ForwardedCxids {
     static boolean matches(InFlight write, TxnHeader header, Txn txn) {
         Request request = write.request();
         return request != null && write.cxid() == header.cxid() && canResultIn(request.code(), txn);
+    }
+
+    /**
+     * Returns whether a transaction rejects a write of an earlier connection. With session fencing, a move closes a
+     * connection before any of its writes can be rejected for that reason.
+     */
+    boolean rejectsEarlierConnection(Txn txn) {
+        return role.fencesSessions()
+                && txn instanceof Txn.Rejected rejected
+                && rejected.code() == ErrorCode.SESSION_MOVED.code();
     }
 
     private static boolean canResultIn(OpCode request, Txn txn) {

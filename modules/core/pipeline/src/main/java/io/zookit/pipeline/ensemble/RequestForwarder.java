@@ -132,7 +132,7 @@ public final class RequestForwarder {
     /** Returns the local write that produced this transaction, or a new entry if no local client waits for it. */
     private InFlight inFlight(LoggedTxn logged) {
         TxnHeader header = logged.header();
-        if (isMoving(header.sessionId())) {
+        if (isMoving(header.sessionId()) || cxids.rejectsEarlierConnection(logged.txn())) {
             return InFlight.write(null, null, header, logged.txn());
         }
         // A createSession transaction, even that of an upgraded local session, matches no client request.

@@ -140,7 +140,9 @@ class SessionMovesTest {
     void aRejectedWriteOfAnEarlierConnectionIsNotAMove() {
         Client client = attachedAtFollower();
 
-        fixture.commitFromLeader(SESSION, 12, MOVED);
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
+        fixture.commitFromLeader(SESSION, fixture.consensus.lastForwarded().cxid(), MOVED);
+        assertTrue(client.connection.waiting().element().isUndecided(), "only the xid is the same");
 
         assertTrue(fixture.sessions.owns(client.connection));
     }
