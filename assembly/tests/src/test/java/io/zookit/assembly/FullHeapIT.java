@@ -187,7 +187,7 @@ class FullHeapIT {
         }
     }
 
-    private static long metric(String mntr, String name) {
+    static long metric(String mntr, String name) {
         Matcher line = Pattern.compile("(?m)^zk_" + name + "\t(\\d+)$").matcher(mntr);
         assertTrue(line.find(), name + " in " + mntr);
         return Long.parseLong(line.group(1));

@@ -24,8 +24,8 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.KeeperException.APIErrorException;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -100,7 +100,7 @@ class GrowthIT {
     @Test
     void allocationGrowsAtMostLinearly() throws Exception {
         try (Server server = start("snapCount=10000000");
-                JMXConnector jmx = attach(server)) {
+                JMXConnector jmx = attach(server.process())) {
             ThreadMXBean threads = ManagementFactory.newPlatformMXBeanProxy(
                     jmx.getMBeanServerConnection(), ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);
             long[] ids = Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
@@ -131,9 +131,8 @@ class GrowthIT {
         long allocatedBytes();
     }
 
-    private static JMXConnector attach(Server server) throws Exception {
-        VirtualMachine jvm =
-                VirtualMachine.attach(Long.toString(server.process().pid()));
+    static JMXConnector attach(Running process) throws Exception {
+        VirtualMachine jvm = VirtualMachine.attach(Long.toString(process.pid()));
         try {
             return JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()));
         } finally {

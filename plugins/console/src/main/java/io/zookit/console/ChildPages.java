@@ -20,8 +20,6 @@ import java.util.Objects;
  */
 final class ChildPages {
     static final int PAGE_MAX = 500;
-    /** The approximate heap size of a name without its characters. */
-    private static final int NAME_BYTES = 48;
 
     // Both guarded by this.
     private final Map<Key, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
@@ -47,7 +45,7 @@ final class ChildPages {
             this.pzxid = pzxid;
             this.all = all;
             this.bytes = Arrays.stream(all)
-                    .mapToLong(name -> NAME_BYTES + name.length())
+                    .mapToLong(name -> Znodes.NAME_BYTES + name.length())
                     .sum();
             this.number = bytes > ResponseLimits.BUFFER_BYTES ? all.length : Arrays.hashCode(all);
         }
@@ -113,7 +111,7 @@ final class ChildPages {
 
     private Names read(Key key) {
         JuteReader response = key.visitor().znodes().execute(ZnodeRequest.read(OpCode.GET_CHILDREN2, key.path()));
-        String[] all = response.readStrings().toArray(String[]::new);
+        String[] all = Znodes.childNames(response, key.path()).toArray(String[]::new);
         Arrays.sort(all);
         Names read = new Names(all, response.readStat().pzxid());
         keep(key, read);

@@ -42,6 +42,9 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
 
     private final Runnable ended;
 
+    /** The bytes of a discarded response that have not arrived yet. Used only by the transport's thread. */
+    private int skipBytes;
+
     /** An outstanding request. */
     private record Call(int xid, AtomicLong budget, CompletableFuture<Answer> answer) {}
 
@@ -136,23 +139,33 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
 
     @Override
     public boolean received(ByteBuffer bytes) {
-        while (bytes.remaining() >= LENGTH_BYTES) {
+        for (skip(bytes); bytes.remaining() >= LENGTH_BYTES; skip(bytes)) {
             int length = bytes.getInt(bytes.position());
-            if (bytes.remaining() - LENGTH_BYTES < length) {
+            AtomicLong budget = oldest().budget();
+            if (length > SMALL_FRAME_BYTES && length > budget.get()) {
+                budget.addAndGet(-length);
+                skipBytes = LENGTH_BYTES + length;
+                next().answer().complete(new Answer(Answer.TOO_LARGE, 0, JuteReader.of(new byte[0])));
+            } else if (bytes.remaining() - LENGTH_BYTES < length) {
                 return true;
-            }
-            bytes.getInt();
-            Call call = next();
-            if (length > SMALL_FRAME_BYTES && call.budget().addAndGet(-length) < 0) {
-                bytes.position(bytes.position() + length);
-                call.answer().complete(new Answer(Answer.TOO_LARGE, 0, JuteReader.of(new byte[0])));
             } else {
-                byte[] frame = new byte[length];
+                budget.addAndGet(length > SMALL_FRAME_BYTES ? -length : 0);
+                byte[] frame = new byte[bytes.getInt()];
                 bytes.get(frame);
-                take(call, JuteReader.of(frame));
+                take(next(), JuteReader.of(frame));
             }
         }
         return true;
+    }
+
+    private void skip(ByteBuffer bytes) {
+        int length = Math.min(skipBytes, bytes.remaining());
+        bytes.position(bytes.position() + length);
+        skipBytes -= length;
+    }
+
+    private synchronized Call oldest() {
+        return calls.element();
     }
 
     private void take(Call call, JuteReader frame) {

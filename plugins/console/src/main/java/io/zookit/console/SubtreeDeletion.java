@@ -123,7 +123,7 @@ final class SubtreeDeletion {
         Answer answer = znodes.attempt(ZnodeRequest.read(OpCode.GET_CHILDREN, path));
         if (answer.error() != ErrorCode.NO_NODE.code()) {
             check(answer, path);
-            List<String> children = answer.body().readStrings();
+            List<String> children = Znodes.childNames(answer.body(), path);
             budget += children.size() / STEP_SHARE;
             pending.push(path);
             pending.pushChildren(path, children);

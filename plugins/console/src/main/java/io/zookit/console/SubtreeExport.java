@@ -102,7 +102,7 @@ final class SubtreeExport implements Traversal {
         }
         Answer children = znodes.attempt(ZnodeRequest.read(OpCode.GET_CHILDREN, path));
         if (children.error() != ErrorCode.NO_NODE.code()) {
-            pending.pushChildren(path, Znodes.check(children, path).readStrings());
+            pending.pushChildren(path, Znodes.childNames(Znodes.check(children, path), path));
         }
         return true;
     }

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Znodes implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 10;
 
+    /** The approximate heap size of a name without its characters. */
+    static final int NAME_BYTES = 48;
+
     private final WatchedServer server;
     private final PeerFacts peer;
     private final byte @Nullable [] credentials;
@@ -68,6 +71,26 @@ final class Znodes implements AutoCloseable {
      */
     static boolean isMasked(Acl entry) {
         return entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x");
+    }
+
+    /**
+     * Decodes a list of children.
+     *
+     * @throws RefusedException if the names would take more than twice {@link ResponseLimits#BUFFER_BYTES}
+     */
+    static List<String> childNames(JuteReader body, String path) {
+        int count = body.readInt();
+        if ((long) count * NAME_BYTES + body.remaining() > 2 * ResponseLimits.BUFFER_BYTES) {
+            throw new RefusedException(
+                    RefusedException.TOO_LARGE,
+                    "the " + count + " children of " + ResponseLimits.abbreviate(path)
+                            + " exceed the console's limit; use zkCli.sh");
+        }
+        List<String> names = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            names.add(body.readString());
+        }
+        return names;
     }
 
     /** Returns the stats of several znodes in the given order, with {@code null} for a deleted znode. */

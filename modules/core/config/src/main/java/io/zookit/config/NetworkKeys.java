@@ -36,8 +36,7 @@ final class NetworkKeys {
                     "globalOutstandingLimit",
                     number(1, Integer.MAX_VALUE, "").orLeast(),
                     1000,
-                    "The number of requests in flight at which the server stops reading from clients. It is"
-                            + " rounded up to a power of two."),
+                    "The capacity of the request ring. Twice as many writes can be in flight. It is rounded up to a power of two."),
             prefixed(
                     "serverCnxnFactory",
                     CLASS,
@@ -151,12 +150,12 @@ final class NetworkKeys {
                     "largeRequestThreshold",
                     number(1, Integer.MAX_VALUE, "bytes").orDefault(),
                     -1,
-                    "The size above which a request counts toward largeRequestMaxBytes; -1 or 0 means 4 KiB."),
+                    "The size up to which the only request of a connection may exceed largeRequestMaxBytes; -1 or 0 means 4 KiB."),
             prefixed(
                     "largeRequestMaxBytes",
                     number(1, Long.MAX_VALUE, "bytes").orDefault(),
                     104_857_600,
-                    "The total size of large requests in flight at which the server stops reading further ones."),
+                    "The memory for requests in flight, at which the server stops reading from the largest consumers. If it is not set, it is at most 1/32 of the heap."),
             prefixed(
                     "connection_throttle_tokens",
                     number(0, Integer.MAX_VALUE, ""),

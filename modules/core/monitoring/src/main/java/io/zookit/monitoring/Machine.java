@@ -65,6 +65,19 @@ public interface Machine {
         return 0;
     }
 
+    /** Returns the number of file descriptors that client connections may use. Called once, at startup. */
+    default long clientDescriptorsMax() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns the heap that was in use after the latest full garbage collection, if that collection has left the heap nearly
+     * full and has not been reported before. Returns 0 otherwise. Returns immediately.
+     */
+    default long nearlyFullHeapBytes() {
+        return 0;
+    }
+
     /** Returns the values measured by plugins, by metric name. Several plugins may report the same metric. */
     default Map<String, List<Double>> plugins() {
         return Map.of();

@@ -58,4 +58,10 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
         Znode node = context.find(request.path());
         return node == null ? 0 : (long) Integer.BYTES * node.childCount() + node.childNameBytes();
     }
+
+    @Override
+    public long readableBytes(PathRequest request, ReadContext context) {
+        boolean readable = context.mayRead(request.path(), context.find(request.path())) == ErrorCode.OK;
+        return readable ? answerBytes(request, context) : 0;
+    }
 }

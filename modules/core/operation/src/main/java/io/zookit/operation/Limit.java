@@ -6,13 +6,17 @@ public enum Limit {
     CONNECTIONS_PER_ADDRESS("connections_per_address_rejected", "maxClientCnxns"),
     /** The total number of connections. */
     CONNECTIONS("connections_total_rejected", "maxCnxns"),
+    /** The memory and the file descriptors for connections. */
+    CONNECTION_RESOURCES("connections_without_resources_rejected", ""),
+    /** The memory for the identities and watches of all connections. */
+    CLIENT_MEMORY("large_clients_closed", ""),
     /** The rate of new sessions. */
     CONNECTION_RATE("connection_rate_rejected", "connection_throttle_tokens"),
     /** The length of a frame. */
     FRAME_BYTES("frames_too_long_rejected", "jute.maxbuffer"),
     /** The number of outstanding requests. */
     REQUESTS("request_throttle_wait_count", "globalOutstandingLimit"),
-    /** The total size of outstanding large requests. */
+    /** The memory of outstanding requests. */
     LARGE_REQUEST_BYTES("large_requests_delayed", "largeRequestMaxBytes"),
     /** The total size of responses that clients have not read yet. */
     UNREAD_ANSWERS("large_answers_delayed", "limits.unreadAnswerBytes"),

@@ -137,9 +137,23 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
         return frameBytes;
     }
 
-    /** Returns the size that counts toward the limits for requests in flight: the encoded size plus {@link RequestBody#objectBytes}. */
+    /**
+     * Returns the memory that is charged for the request: the encoded size, {@link RequestBody#objectBytes}, and what has
+     * been added with {@link #addHeapBytes}.
+     */
     public final int heapBytes() {
         return heapBytes;
+    }
+
+    /** Adds memory that the server needs to process the request. Call before the request is charged. */
+    public final void addHeapBytes(long more) {
+        heapBytes = (int) Math.min(Integer.MAX_VALUE, heapBytes + more);
+    }
+
+    /** Returns whether the request concerns at most one znode, so that its cost does not depend on the size of the tree. */
+    public final boolean isSimple() {
+        OpCode code = code();
+        return code == OpCode.GET_DATA || code == OpCode.SET_DATA || code == OpCode.EXISTS || code == OpCode.PING;
     }
 
     /** Returns the raw body if the request is to be forwarded to the leader, and {@code null} otherwise. */

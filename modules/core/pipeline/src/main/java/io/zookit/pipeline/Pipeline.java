@@ -236,7 +236,9 @@ public final class Pipeline implements AutoCloseable {
             return;
         }
         try {
-            cycle.run();
+            if (cycle.run()) {
+                executor.continueLater();
+            }
         } catch (RuntimeException | Error bug) {
             fail("the request pipeline", bug);
         }

@@ -18,7 +18,6 @@ import io.zookit.operation.MemberChange;
 import io.zookit.operation.MemberControl;
 import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.Operations;
-import io.zookit.operation.Request;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.UserNames;
 import io.zookit.operation.WatchBudget;
@@ -28,7 +27,6 @@ import io.zookit.pipeline.arrival.AuthenticateStage;
 import io.zookit.pipeline.arrival.ClientPort;
 import io.zookit.pipeline.arrival.DecodeStage;
 import io.zookit.pipeline.arrival.HandshakeTimeouts;
-import io.zookit.pipeline.arrival.IngressWatermark;
 import io.zookit.pipeline.arrival.RequestRing;
 import io.zookit.pipeline.auth.AuthLog;
 import io.zookit.pipeline.auth.GuardedGrant;
@@ -36,8 +34,11 @@ import io.zookit.pipeline.auth.GuardedScheme;
 import io.zookit.pipeline.commit.CommitStage;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.cycle.DutyCycle;
 import io.zookit.pipeline.cycle.RequestIntake;
+import io.zookit.pipeline.cycle.RequestScheduler;
+import io.zookit.pipeline.cycle.SlowClients;
 import io.zookit.pipeline.ensemble.ExtensionSupport;
 import io.zookit.pipeline.ensemble.ForwardedWrites;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
@@ -46,9 +47,9 @@ import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.inspection.EnsembleMemberFacts;
 import io.zookit.pipeline.inspection.PipelineFacts;
-import io.zookit.pipeline.limits.BytesInFlight;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
 import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.RateLimits;
 import io.zookit.pipeline.limits.RateReport;
 import io.zookit.pipeline.limits.SizeLimits;
@@ -59,15 +60,16 @@ import io.zookit.pipeline.log.LogQueue;
 import io.zookit.pipeline.log.LogStage;
 import io.zookit.pipeline.log.RecordRing;
 import io.zookit.pipeline.memory.HeapMonitor;
+import io.zookit.pipeline.memory.MemoryShedder;
 import io.zookit.pipeline.memory.VoterBudgets;
 import io.zookit.pipeline.prepare.AdmissionControl;
 import io.zookit.pipeline.prepare.PrepareStage;
 import io.zookit.pipeline.prepare.RequestRouter;
+import io.zookit.pipeline.prepare.StartConditions;
 import io.zookit.pipeline.propose.LocalWrites;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
 import io.zookit.pipeline.propose.WritePath;
-import io.zookit.pipeline.reply.DeferredRequests;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.role.ConfigNodeUpdater;
 import io.zookit.pipeline.role.ContainerReaper;
@@ -113,6 +115,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -140,11 +143,11 @@ final class StagesBuilder {
     private final StateExecutor executor;
     private final RequestRing ring;
     private final LogQueue logQueue;
-    private final IngressWatermark watermark;
+
     private final LimitViolations violations;
     private final AccessControl access;
     private final UserNames users;
-    private final BytesInFlight inFlight;
+    private final MemoryAccount memory;
     private final DiskSpaceMonitor diskSpace;
     private final @Nullable MemberController controller;
     private final ExtensionSupport extensions;
@@ -160,7 +163,7 @@ final class StagesBuilder {
     private final CommitStage commit;
     private final DigestLog digests;
     private final ResponseSequencer responses;
-    private final DeferredRequests deferredRequests;
+    private final RunQueue runQueue = new RunQueue();
     private final ReplyStage replies;
     private final ContainerReaper reaper;
     private final PipelineFacts.StartFacts start;
@@ -226,25 +229,26 @@ final class StagesBuilder {
         extensions = new ExtensionSupport(parts.extensions(), options.frameBytesMax(), server.role(), attributes);
         dataLimit = new DataLimit(violations);
         dataLimit.error(limits.capacityError());
-        inFlight = new BytesInFlight(limits.largeRequestBytes(), options.bytesInFlightMax());
+        memory = new MemoryAccount(options.memory());
         LogGrowthCounter logGrowth = new LogGrowthCounter(recovered.replayed(), recovered.replayedBytes());
         diskSpace =
                 new DiskSpaceMonitor(parts.storage(), logGrowth, limits.freeSpace(), () -> Snapshots.dataBytes(state));
 
         // REPLY.
         proposals = new OutstandingProposals(
-                server, options.logRingSize() - LogQueue.SPARE_SLOTS, logGrowth, recovered.lastZxid());
+                server, memory, options.logRingSize() - LogQueue.SPARE_SLOTS, logGrowth, recovered.lastZxid());
         replies = new ReplyStage(
-                statistics, options.unreadBytesMax(), limits.requiredSchemes().contains(AuthenticateStage.SASL));
+                statistics, memory, violations, limits.requiredSchemes().contains(AuthenticateStage.SASL));
         responses = new ResponseSequencer(
                 server,
                 access,
                 replies,
-                inFlight,
+                memory,
+                runQueue,
                 requestLimits,
                 new AuditedWrites(parts.audit(), access),
                 new UsageSamples(users, state::tree, state.watches(), clock.monotonicNanos()));
-        deferredRequests = new DeferredRequests(replies.unread(), responses, inFlight, proposals, violations, options);
+
         commandRunner = new FourLetterCommandRunner(
                 options.description().machine(),
                 ensemble == null ? callback -> callback.accept(null) : ensemble::facts,
@@ -272,13 +276,12 @@ final class StagesBuilder {
                 server.role(),
                 clock,
                 options.frameBytesMax(),
-                inFlight,
+                memory,
                 violations);
         accept = new AcceptStage(
-                decode, replies, executor, List.copyOf(schemes.values()), grants, clock, options, violations);
+                decode, replies, executor, List.copyOf(schemes.values()), grants, clock, options, memory, violations);
         handshakes = new HandshakeTimeouts(
                 accept.accepted(), options.handshakeTimeoutMillis(), commandRunner::isResponding, statistics);
-        watermark = new IngressWatermark(ring);
 
         // PROPOSE.
         configNode = new ConfigNodeUpdater(state, proposals, clock);
@@ -313,13 +316,7 @@ final class StagesBuilder {
                 parts.workers(),
                 parts.random(),
                 new SnapshotOptions(options.snapshots(), options.snapshotsRetained(), options.digest()));
-        heap = new HeapMonitor(
-                limits.sizes().heap(),
-                state,
-                dataLimit,
-                replies.unread(),
-                options.unreadBytesMax(),
-                snapshots::retainedBytesMax);
+        heap = new HeapMonitor(limits.sizes().heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
     }
 
     private Collection<ClientConnection> connections() {
@@ -356,16 +353,16 @@ final class StagesBuilder {
         SessionLifecycle sessions = sessions(localSessions, SessionReplication.standalone());
         ConnectHandler connects = connects(sessions, localSessions, sessions::resumeAtLeader, writes);
         RequestRouter router = router(sessions, localSessions, writes);
-        PrepareStage prepare = prepare(sessions, connects, router);
         ApplyStage apply = apply(sessions, (header, rejection) -> {});
 
-        List<TimedTask> backlog = List.of(deferredRequests(router), now -> prepare.resumeAuthentications());
-        List<TimedTask> timers =
-                List.of(sessionExpiry(sessions), reaper, handshakes, authTimeouts(), commandResponses(), heap);
-        RequestIntake intake = intake(prepare, router, sessions, () -> false);
+        StartConditions conditions = conditions(sessions, connection -> false);
+        List<TimedTask> backlog = List.of(slowClients(conditions, sessions));
+        List<TimedTask> timers = List.of(
+                sessionExpiry(sessions), reaper, handshakes, authTimeouts(), commandResponses(), heap, shedder());
+        RequestIntake intake = intake(conditions, connects, router, sessions);
         return new Result(
                 new StandaloneReplica(server, tasks, logQueue, commit, sessions, reaper),
-                cycle(apply, backlog, intake, timers, sessions, timer, () -> {}),
+                cycle(apply, backlog, intake, timers, sessions, timer, () -> false, () -> {}),
                 facts(connects, localSessions, null),
                 new StateView(server.state(), () -> 0, start::beganMillis));
     }
@@ -401,7 +398,7 @@ final class StagesBuilder {
         Supplier<WritePath> writes = () -> role.forwards() ? forwardedWrites : leaderWrites;
 
         LocalSessions localSessions = localSessions(writes);
-        SessionLeases leases = new SessionLeases(server, consensus, deferredRequests);
+        SessionLeases leases = new SessionLeases(server, consensus, runQueue);
         SessionLifecycle sessions =
                 sessions(localSessions, new EnsembleSessionReplication(role, leader, forwarder, leases));
         SessionMoves moves = new SessionMoves(server, sessions, forwarder, leader, replies, parts.sessionIds());
@@ -409,7 +406,6 @@ final class StagesBuilder {
                 new EnsembleSessionResumer(state, role, sessions, localSessions, moves, forwarder, leader, replies);
         ConnectHandler connects = connects(sessions, localSessions, resumer, writes);
         RequestRouter router = router(sessions, localSessions, writes);
-        PrepareStage prepare = prepare(sessions, connects, router);
         ApplyStage apply = apply(sessions, moves::applied);
 
         ReadOnlyMode readOnly = new ReadOnlyMode(role, options.ensemble().readOnlyAfterMillis());
@@ -419,7 +415,7 @@ final class StagesBuilder {
                 apply,
                 proposals,
                 responses,
-                deferredRequests,
+                runQueue,
                 replies,
                 sessions,
                 moves,
@@ -455,8 +451,8 @@ final class StagesBuilder {
                 parts.workers(),
                 fatal);
 
-        List<TimedTask> backlog = List.of(
-                now -> leader.processQueued(), deferredRequests(router), now -> prepare.resumeAuthentications(), roles);
+        StartConditions conditions = conditions(sessions, connection -> roles.isWaitingForLeader());
+        List<TimedTask> backlog = List.of(learnerRequests(leader), slowClients(conditions, sessions), roles);
         List<TimedTask> timers = List.of(
                 leases,
                 sessionExpiry(sessions),
@@ -466,11 +462,12 @@ final class StagesBuilder {
                 handshakes,
                 authTimeouts(),
                 commandResponses(),
-                heap);
-        RequestIntake intake = intake(prepare, router, sessions, roles::isWaitingForLeader);
+                heap,
+                shedder());
+        RequestIntake intake = intake(conditions, connects, router, sessions);
         return new Result(
                 replica,
-                cycle(apply, backlog, intake, timers, sessions, timer, consensus::roundEnded),
+                cycle(apply, backlog, intake, timers, sessions, timer, leader::hasQueued, consensus::roundEnded),
                 facts(
                         connects,
                         localSessions,
@@ -532,9 +529,17 @@ final class StagesBuilder {
         return new RequestRouter(server.role(), sessions, admission, localSessions, writes, responses);
     }
 
-    private PrepareStage prepare(SessionLifecycle sessions, ConnectHandler connects, RequestRouter router) {
-        return new PrepareStage(
-                server.statistics(), sessions, connects, deferredRequests, router, commandRunner, responses, replies);
+    private StartConditions conditions(SessionLifecycle sessions, Predicate<ClientConnection> waitsForLeader) {
+        return new StartConditions(
+                runQueue,
+                proposals,
+                sessions,
+                responses,
+                replies.unread(),
+                memory,
+                parts.clock(),
+                violations,
+                waitsForLeader);
     }
 
     private ApplyStage apply(SessionLifecycle sessions, BiConsumer<TxnHeader, Txn.Rejected> rejectionListener) {
@@ -550,20 +555,22 @@ final class StagesBuilder {
     }
 
     private RequestIntake intake(
-            PrepareStage prepare, RequestRouter router, SessionLifecycle sessions, BooleanSupplier waitingForLeader) {
+            StartConditions conditions, ConnectHandler connects, RequestRouter router, SessionLifecycle sessions) {
+        PrepareStage prepare = new PrepareStage(conditions, connects, router, responses, replies, memory, violations);
+        RequestScheduler scheduler = new RequestScheduler(runQueue, conditions, prepare, parts.clock());
         return new RequestIntake(
                 server,
                 ring,
-                watermark,
                 accept,
                 decode,
-                inFlight,
-                prepare,
-                router,
-                deferredRequests,
+                runQueue,
+                scheduler,
+                conditions,
+                commandRunner,
                 sessions,
-                proposals,
-                waitingForLeader);
+                replies.unread(),
+                memory,
+                proposals);
     }
 
     private DutyCycle cycle(
@@ -573,6 +580,7 @@ final class StagesBuilder {
             List<TimedTask> timers,
             SessionLifecycle sessions,
             CycleTimer timer,
+            BooleanSupplier hasLearnerRequests,
             Runnable ended) {
         return new DutyCycle(
                 parts.clock(),
@@ -589,23 +597,33 @@ final class StagesBuilder {
                 replies,
                 snapshots,
                 timer,
+                hasLearnerRequests,
                 ended);
     }
 
-    private TimedTask deferredRequests(RequestRouter router) {
-        BiConsumer<ClientConnection, Request> execute = router::route;
-        return TimedTask.of(now -> deferredRequests.resumeReady(now, execute), deferredRequests::nextDeadlineMillis);
+    private SlowClients slowClients(StartConditions conditions, SessionLifecycle sessions) {
+        return new SlowClients(replies.unread(), decode.paused(), runQueue, conditions, sessions, violations);
     }
 
-    /**
-     * Returns the task that expires sessions. The task compares deadlines with the ingress watermark, the time up to
-     * which all received requests have been consumed. It does not use the current time, so that no session expires
-     * while its latest request is still queued.
-     */
-    private TimedTask sessionExpiry(SessionLifecycle sessions) {
+    /** Returns the task that expires sessions. All requests that arrived before the cycle have counted as activity by then. */
+    private static TimedTask sessionExpiry(SessionLifecycle sessions) {
+        return TimedTask.of(sessions::expire, now -> sessions.nextDeadlineMillis());
+    }
+
+    private TimedTask learnerRequests(LeaderRequestHandler leader) {
         return TimedTask.of(
-                now -> sessions.expire(watermark.millis()),
-                now -> watermark.isBehind() ? Long.MAX_VALUE : sessions.nextDeadlineMillis());
+                now -> leader.processQueued(),
+                now -> leader.hasQueued() && proposals.hasCredit() ? now : Long.MAX_VALUE);
+    }
+
+    private TimedTask shedder() {
+        return new MemoryShedder(
+                memory,
+                accept.connections(),
+                server.state().watches(),
+                replies.unread(),
+                options.description().machine()::nearlyFullHeapBytes,
+                violations);
     }
 
     private TimedTask authTimeouts() {

@@ -24,21 +24,29 @@ import io.zookit.pipeline.arrival.DecodeStageTest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.ensemble.ForwardedWrites;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.LeaderWrites;
 import io.zookit.pipeline.ensemble.RequestForwarder;
-import io.zookit.pipeline.limits.BytesInFlight;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
 import io.zookit.pipeline.limits.ConnectionRate;
+import io.zookit.pipeline.limits.FreeSpaceFloor;
+import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.limits.RateLimits;
+import io.zookit.pipeline.limits.RateReport;
+import io.zookit.pipeline.limits.RateRules;
 import io.zookit.pipeline.limits.TokenBucket;
+import io.zookit.pipeline.log.DiskSpaceMonitor;
 import io.zookit.pipeline.log.LogGrowthCounter;
 import io.zookit.pipeline.log.RecordRing;
+import io.zookit.pipeline.prepare.AdmissionControl;
+import io.zookit.pipeline.prepare.RequestRouter;
 import io.zookit.pipeline.propose.LocalWrites;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
 import io.zookit.pipeline.propose.WritePath;
-import io.zookit.pipeline.reply.DeferredRequests;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.session.ConnectHandler;
 import io.zookit.pipeline.session.EnsembleSessionReplication;
@@ -76,7 +84,6 @@ import java.util.function.Supplier;
 /** The pipeline components of ensemble member 1, driven by the test: without threads, and with a consensus that only records calls. */
 public final class PipelineFixture {
     public static final int TIMEOUT_MILLIS = 500;
-    private static final int LARGE = 6_000;
 
     public final ManualClock clock = new ManualClock(10_000);
     public final RecordingConsensus consensus = new RecordingConsensus();
@@ -84,7 +91,8 @@ public final class PipelineFixture {
     public final SessionPasswords passwords = SessionPasswords.compatible();
     public final ReplicaState state = new ReplicaState(
             new DataTree(new TreeOptions(false, false)), new SessionTable<>(), 0, new ChildListCache(0, 0));
-    public final BytesInFlight inFlight = new BytesInFlight(LARGE, 10_000);
+    public final MemoryAccount memory = Accounts.of(10_000, 4 << 20);
+    public final LimitViolations violations = new LimitViolations(clock);
     public final ServerContext server;
     public final ReplyStage replies;
     public final ResponseSequencer responses;
@@ -93,7 +101,7 @@ public final class PipelineFixture {
     public final LocalSessions localSessions;
     public final SessionLifecycle sessions;
     public final ConnectHandler connects;
-    public final DeferredRequests deferredRequests;
+    public final RunQueue runQueue = new RunQueue();
     public final OutstandingProposals proposals;
     public final Supplier<WritePath> writes;
     public final EnsembleSessionResumer resumer;
@@ -102,6 +110,7 @@ public final class PipelineFixture {
     public final ApplyStage apply;
     public final ProposeStage propose;
     public final TxnFactory txnFactory;
+    public final RequestRouter router;
 
     public PipelineFixture() {
         this(SessionScope.GLOBAL);
@@ -112,23 +121,23 @@ public final class PipelineFixture {
 
     public PipelineFixture(SessionScope scope) {
         Statistics statistics = new Statistics();
-        LimitViolations violations = new LimitViolations(clock);
         ExactExpiry expiry = new ExactExpiry();
         SessionIds ids = new SessionIds(1, 1);
         server = new ServerContext(state, role, clock, statistics);
         AccessControl access = new AccessControl(Map.of(), true);
         RequestLimits limits = new RequestLimits(0, 0, false, violations);
         DataLimit dataLimit = new DataLimit(violations);
-        replies = new ReplyStage(statistics, 1 << 20);
+        replies = new ReplyStage(statistics, memory, violations, false);
         responses = new ResponseSequencer(
                 server,
                 access,
                 replies,
-                inFlight,
+                memory,
+                runQueue,
                 limits,
                 new AuditedWrites(AuditLog.to((failed, line) -> audited.add(line), "server"), access),
                 new UsageSamples(new UserNames(access), state::tree, state.watches(), 0));
-        proposals = new OutstandingProposals(server, 100, new LogGrowthCounter(0, 0), 0);
+        proposals = new OutstandingProposals(server, memory, 100, new LogGrowthCounter(0, 0), 0);
         propose = new ProposeStage(server, consensus, proposals, false, new RecordRing(0));
         txnFactory = new TxnFactory(state, access, limits, dataLimit, false, 1 << 20, consensus::changeMembers);
         forwarder = new RequestForwarder(server, consensus, proposals, responses, ids);
@@ -139,9 +148,8 @@ public final class PipelineFixture {
         WritePath forwardedWrites = new ForwardedWrites(forwarder, responses, replies, () -> false);
         writes = () -> role.forwards() ? forwardedWrites : leaderWrites;
         localSessions = new LocalSessions(server, scope, expiry, ids, writes, replies);
-        deferredRequests = new DeferredRequests(
-                replies.unread(), responses, inFlight, proposals, violations, DecodeStageTest.options());
-        leases = new SessionLeases(server, consensus, deferredRequests);
+
+        leases = new SessionLeases(server, consensus, runQueue);
         SessionReplication replication = new EnsembleSessionReplication(role, leader, forwarder, leases);
         sessions = new SessionLifecycle(
                 server, localSessions, replication, proposals, propose, responses, replies, expiry, passwords);
@@ -168,6 +176,14 @@ public final class PipelineFixture {
                 new EventAccess(access, violations),
                 new DigestLog(true, true),
                 AuditLog.off());
+        AdmissionControl admission = new AdmissionControl(
+                Limits.none(),
+                new DiskSpaceMonitor(new NearlyFullStorage(), new LogGrowthCounter(0, 0), FreeSpaceFloor.NONE, () -> 0),
+                true,
+                violations,
+                new RateLimits(RateRules.NONE, new UserNames(access), new RateReport(violations)),
+                replies);
+        router = new RequestRouter(role, sessions, admission, localSessions, writes, responses);
         turn();
     }
 
@@ -202,8 +218,7 @@ public final class PipelineFixture {
     /** A client's connection. */
     public static final class Client {
         public final SilentConnection transport = new SilentConnection();
-        public final ClientConnection connection =
-                new ClientConnection(1, transport, new ReplyStage(new Statistics(), 1 << 20), List.of(), 0);
+        public final ClientConnection connection = new ClientConnection(1, transport, Accounts.replies(), List.of(), 0);
 
         /** It has not connected yet. */
         public Client() {}

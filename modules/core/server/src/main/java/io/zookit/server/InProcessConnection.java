@@ -128,6 +128,13 @@ final class InProcessConnection {
             }
         }
 
+        @Override
+        public void sendUnchanging(ByteBuffer bytes) {
+            if (!closing && bytes.hasRemaining()) {
+                other().take(bytes.slice());
+            }
+        }
+
         private void take(ByteBuffer bytes) {
             boolean mustSchedule;
             synchronized (incoming) {
@@ -175,14 +182,21 @@ final class InProcessConnection {
             if (to == null || leftBytes() == 0) {
                 return;
             }
-            ByteBuffer all = takeAll();
-            boolean wasMuch = all.remaining() > LEFT_BYTES_MAX;
-            stopped = !to.received(all);
-            leave(all);
+            boolean wasMuch = leftBytes() > LEFT_BYTES_MAX;
+            ByteBuffer rest = ByteBuffer.allocate(0);
+            for (long left = leftBytes(); left > 0 && !stopped; ) {
+                ByteBuffer next = takeSome();
+                left -= next.remaining();
+                rest = join(rest, next);
+                int before = rest.remaining();
+                stopped = !to.received(rest);
+                consumed(before - rest.remaining());
+            }
+            leave(rest);
             if (this == server) {
                 pipeline.batchEnded();
             }
-            if (wasMuch && all.remaining() <= LEFT_BYTES_MAX) {
+            if (wasMuch && leftBytes() <= LEFT_BYTES_MAX) {
                 other().wasTaken();
             }
         }
@@ -197,28 +211,48 @@ final class InProcessConnection {
             }
         }
 
-        private ByteBuffer takeAll() {
+        /** Joins the first small buffers. A large one is returned as it is, so that the receiver can discard it without a copy. */
+        private ByteBuffer takeSome() {
             synchronized (incoming) {
-                if (incoming.size() == 1) {
-                    return incoming.remove();
+                ByteBuffer first = incoming.remove();
+                int length = first.remaining();
+                for (ByteBuffer next : incoming) {
+                    if ((long) length + next.remaining() > LEFT_BYTES_MAX) {
+                        break;
+                    }
+                    length += next.remaining();
                 }
-                ByteBuffer all = ByteBuffer.allocate((int) incomingBytes);
-                incoming.forEach(all::put);
-                incoming.clear();
-                return all.flip();
+                if (length == first.remaining()) {
+                    return first;
+                }
+                ByteBuffer joined = ByteBuffer.allocate(length).put(first);
+                while (joined.hasRemaining()) {
+                    joined.put(incoming.remove());
+                }
+                return joined.flip();
+            }
+        }
+
+        private static ByteBuffer join(ByteBuffer first, ByteBuffer second) {
+            return first.hasRemaining()
+                    ? ByteBuffer.allocate(first.remaining() + second.remaining())
+                            .put(first)
+                            .put(second)
+                            .flip()
+                    : second;
+        }
+
+        private void consumed(int length) {
+            synchronized (incoming) {
+                incomingBytes -= length;
             }
         }
 
         private void leave(ByteBuffer rest) {
-            synchronized (incoming) {
-                long later = 0;
-                for (ByteBuffer each : incoming) {
-                    later += each.remaining();
-                }
-                if (rest.hasRemaining()) {
+            if (rest.hasRemaining()) {
+                synchronized (incoming) {
                     incoming.addFirst(rest);
                 }
-                incomingBytes = later + rest.remaining();
             }
         }
 

@@ -38,11 +38,8 @@ final class PipelineSettings {
     /** By default, responses that clients have not read yet may use up to 1/4 of the heap. */
     private static final int UNREAD_HEAP_SHARE = 4;
 
-    /**
-     * By default, each queue of requests may use 1/64 of the heap. The share is small because a write in flight is held
-     * twice: decoded and as a log record.
-     */
-    private static final int REQUEST_HEAP_SHARE = 64;
+    /** By default, the requests in flight may use 1/32 of the heap. */
+    private static final int REQUEST_HEAP_SHARE = 32;
 
     /** Cached getChildren responses may use 1/64 of the heap. */
     private static final int CHILD_LIST_HEAP_SHARE = 64;

@@ -48,6 +48,13 @@ final class ServerMachine implements Machine {
     /** The value of {@code electionAlg}. ZooKeeper has removed the other three algorithms. */
     private static final int ELECTION = 3;
 
+    /** A quarter of the unused file descriptors, up to this number, is reserved for files, members and HTTP. */
+    private static final int RESERVED_DESCRIPTORS_MAX = 2_048;
+
+    private static final int NEARLY_FULL_PERCENT = 90;
+
+    private final FullCollections collections =
+            new FullCollections(Runtime.getRuntime().maxMemory() / 100 * NEARLY_FULL_PERCENT);
     private final Config config;
     private final ServerIdentity identity;
     private final HostName host;
@@ -200,6 +207,17 @@ final class ServerMachine implements Machine {
         return system instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : UNKNOWN.openFilesMax();
+    }
+
+    @Override
+    public long clientDescriptorsMax() {
+        long unused = openFilesMax() - openFiles();
+        return unused <= 0 ? Long.MAX_VALUE : unused - Math.min(unused / 4, RESERVED_DESCRIPTORS_MAX);
+    }
+
+    @Override
+    public long nearlyFullHeapBytes() {
+        return collections.poll();
     }
 
     @Override

@@ -60,6 +60,21 @@ interface TransportClosing extends TransportRules {
     }
 
     @Test
+    default void abortEndsAConnectionWithPendingBytes() throws Exception {
+        ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
+            served.connection().send(ByteBuffer.allocate(TransportStopping.MORE_THAN_SOCKETS_HOLD));
+            served.connection().abort();
+            return ServedConnection.Script.TAKE_ALL.received(served, bytes);
+        });
+        LoopbackClient client = listen(pipeline).connect();
+        client.send("?");
+        ServedConnection served = pipeline.next();
+        client.close();
+        served.awaitClosed();
+        assertEquals(0, served.connection().pendingBytes());
+    }
+
+    @Test
     default void writesWhatWasSentBeforeClose() throws Exception {
         ScriptedPipeline pipeline = new ScriptedPipeline((served, bytes) -> {
             served.connection().send(ByteBuffer.allocate(TransportStopping.MORE_THAN_SOCKETS_HOLD));

@@ -25,6 +25,12 @@ final class InboundBufferBudget {
      */
     private static final int STALL_CHECKS = 50;
 
+    /** The stall time that always applies, however many connections are waiting. */
+    private static final long STALL_NANOS_MIN = 200_000_000;
+
+    /** A connection that holds up to this much may use the reserve, which doubles the budget. */
+    private static final int SMALL_BYTES = 64 * 1024;
+
     private final long bytesMax;
     private final LongSupplier clockNanos;
     private final Map<Reader, Progress> finishing = new LinkedHashMap<>();
@@ -46,6 +52,9 @@ final class InboundBufferBudget {
     interface Reader {
         /** Returns the number of bytes received since the connection was opened. */
         long receivedBytes();
+
+        /** Returns the memory that the connection holds. */
+        int heldBytes();
 
         /** Signals that memory may be available, so the connection should try again. */
         void retryRead();
@@ -79,7 +88,8 @@ final class InboundBufferBudget {
      * later.
      */
     boolean mayRead(Reader reader) {
-        if (!isFull() || finishing.containsKey(reader)) {
+        boolean fitsReserve = reader.heldBytes() <= SMALL_BYTES && bytes / 2 < bytesMax;
+        if (!isFull() || fitsReserve || finishing.containsKey(reader)) {
             waiting.remove(reader);
             return true;
         }
@@ -110,12 +120,15 @@ final class InboundBufferBudget {
     /** Closes stalled connections and wakes as many waiting ones as the budget may allow. Called periodically. */
     void check(int bytesEach) {
         long now = clockNanos.getAsLong();
+        // The longer the queue, the sooner a stalled connection must make way.
+        long stallNanos = Math.max(STALL_NANOS_MIN, STALL_NANOS / (1 + waiting.size() / FINISHING_MAX));
+        long stallChecks = STALL_CHECKS * stallNanos / STALL_NANOS;
         List<Reader> stuck = new ArrayList<>();
         finishing.replaceAll((reader, before) -> {
             if (reader.receivedBytes() != before.receivedBytes()) {
                 return new Progress(reader.receivedBytes(), now, 0);
             }
-            if (now - before.nanos() >= STALL_NANOS && before.checks() >= STALL_CHECKS) {
+            if (now - before.nanos() >= stallNanos && before.checks() >= stallChecks) {
                 stuck.add(reader);
             }
             return new Progress(before.receivedBytes(), before.nanos(), before.checks() + 1);

@@ -127,6 +127,18 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
     }
 
+    @Override
+    public void abort() {
+        closing = true;
+        if (context.executor().inEventLoop()) {
+            // Netty releases its buffers now, and reports the closed channel in a later task.
+            cut();
+            outgoing.release();
+        } else {
+            round.execute(this::cut);
+        }
+    }
+
     /** Registers the connection with the request pipeline and obtains the receiver for inbound bytes. */
     void open() {
         round.opened(this);
@@ -192,6 +204,11 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     @Override
     public long receivedBytes() {
         return receivedBytes;
+    }
+
+    @Override
+    public int heldBytes() {
+        return countedBytes;
     }
 
     @Override

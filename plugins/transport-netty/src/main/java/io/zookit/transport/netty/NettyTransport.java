@@ -12,6 +12,8 @@ import io.zookit.tls.ServerTls;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -32,6 +34,9 @@ final class NettyTransport implements Transport {
     private final NettySettings settings;
     private final ThreadFactory threads;
     private final Supplier<Encryption> encryptions;
+    /** The tasks of {@link #execute}. This queue keeps them in order, whichever thread submits them. */
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
     private volatile @Nullable EventLoops loops;
     // This field and all following ones are guarded by this.
     private Map<EventLoop, LoopCycleEnd> rounds = Map.of();
@@ -183,10 +188,22 @@ final class NettyTransport implements Transport {
             }
         }
         try {
-            on.first().execute(task);
+            tasks.add(task);
+            if (on.first().inEventLoop()) {
+                // Netty would run an ordinary task before it reads and writes again, for as long as tasks add further
+                // ones.
+                var unused = on.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
+            } else {
+                on.first().execute(this::runOldestTask);
+            }
         } catch (RejectedExecutionException ended) {
+            tasks.remove(task);
             LOG.debug("Dropped a task: the transport is closed");
         }
+    }
+
+    private void runOldestTask() {
+        tasks.remove().run();
     }
 
     private synchronized EventLoops openLoops() {

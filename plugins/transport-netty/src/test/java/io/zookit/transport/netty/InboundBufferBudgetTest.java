@@ -18,6 +18,12 @@ class InboundBufferBudgetTest {
 
     private final class Sender implements InboundBufferBudget.Reader {
         private long received;
+        private int held = 1 << 20;
+
+        @Override
+        public int heldBytes() {
+            return held;
+        }
 
         @Override
         public long receivedBytes() {
@@ -92,5 +98,27 @@ class InboundBufferBudgetTest {
         room.check(100);
         assertEquals(List.of(senders.get(0)), givenUp);
         assertEquals(List.of(senders.get(4)), retried);
+    }
+
+    @Test
+    void aShortRequestDoesNotWaitBehindLongOnes() {
+        room.add(1_000);
+        senders(600).forEach(room::mayRead);
+        Sender small = new Sender();
+        small.held = 9_000;
+        assertTrue(room.mayRead(small));
+        room.add(1_000);
+        assertFalse(room.mayRead(small), "the reserve is used up");
+    }
+
+    @Test
+    void stalledSendersAreEvictedSoonerWhenManyWait() {
+        room.add(1_000);
+        senders(600).forEach(room::mayRead);
+        for (int tenths = 0; tenths < 3; tenths++) {
+            nanos += SECONDS / 10;
+            room.check(100);
+        }
+        assertEquals(4, givenUp.size());
     }
 }

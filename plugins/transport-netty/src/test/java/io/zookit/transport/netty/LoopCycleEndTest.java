@@ -98,6 +98,11 @@ class LoopCycleEndTest {
     }
 
     private static final class Silent implements InboundBufferBudget.Reader {
+        @Override
+        public int heldBytes() {
+            return 1 << 20;
+        }
+
         private final CountDownLatch retried;
 
         Silent(CountDownLatch retried) {

@@ -169,6 +169,16 @@ final class SelectorConnection implements Connection {
         }
     }
 
+    @Override
+    public void abort() {
+        closing = true;
+        synchronized (outgoing) {
+            // Release the memory now. The byte count stays, so that the connection ends with a reset.
+            outgoing.clear();
+        }
+        loop.execute(this::cut);
+    }
+
     /** Closes the connection on transport shutdown: writes pending output, but does not wait for the peer to close. */
     void closeNow() {
         closing = true;

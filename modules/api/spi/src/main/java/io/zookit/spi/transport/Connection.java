@@ -52,4 +52,13 @@ public interface Connection {
      * is called afterwards.
      */
     void close();
+
+    /**
+     * Closes the connection without waiting for the peer, and discards the bytes that have not been written. The server
+     * uses this to reclaim memory. {@link ByteReceiver#closed} is called afterwards, but not within this call. The default
+     * implementation calls {@link #close}.
+     */
+    default void abort() {
+        close();
+    }
 }

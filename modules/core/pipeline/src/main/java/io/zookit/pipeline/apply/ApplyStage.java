@@ -23,7 +23,6 @@ import io.zookit.watch.WatchEventType;
 import io.zookit.watch.WatchTable;
 import io.zookit.wire.LoggedTxn;
 import java.util.List;
-import java.util.Queue;
 import java.util.function.BiConsumer;
 
 /**
@@ -33,6 +32,9 @@ import java.util.function.BiConsumer;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class ApplyStage {
+    /** The number of transactions on single znodes after which the clock is read. */
+    private static final int CLOCK_INTERVAL = 16;
+
     private final ReplicaState state;
     private final ServerRole role;
     private final ServerClock clock;
@@ -79,21 +81,33 @@ public final class ApplyStage {
 
     /** Applies all proposed transactions up to and including the given zxid. */
     public void applyUpTo(long committed) {
+        applyUpTo(committed, Long.MAX_VALUE);
+    }
+
+    /**
+     * Applies proposed transactions up to and including the given zxid, but stops soon after a deadline.
+     *
+     * @param endNanos the deadline on the monotonic clock
+     * @return whether the deadline has stopped the work
+     */
+    public boolean applyUpTo(long committed, long endNanos) {
         if (committed <= state.tree().lastZxid()) {
-            return;
+            return false;
         }
         long wallMillis = clock.wallMillis();
-        Queue<InFlight> proposed = proposals.queue();
+        boolean stopped = false;
         InFlight next;
-        while ((next = proposed.peek()) != null && next.readyZxid() <= committed) {
-            proposed.poll();
+        for (int count = 1; !stopped && (next = proposals.pollCommitted(committed)) != null; count++) {
             apply(next);
             if (!role.isStandalone()) {
                 statistics.propagated(wallMillis - next.header().timeMillis(), role.leads());
             }
+            boolean mayBeLarge = next.txn() instanceof Txn.Multi || next.txn() instanceof Txn.CloseSession;
+            stopped = (mayBeLarge || count % CLOCK_INTERVAL == 0) && clock.monotonicNanos() >= endNanos;
         }
         state.pending().applied(state.tree().lastZxid());
         responses.releaseBarriers();
+        return stopped;
     }
 
     private void apply(InFlight write) {

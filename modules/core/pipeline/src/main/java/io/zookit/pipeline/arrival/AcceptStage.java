@@ -5,6 +5,7 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.PerAddressConnectionLimiter;
 import io.zookit.pipeline.schedule.ConcurrentTaskTracker;
 import io.zookit.pipeline.schedule.RunningTask;
@@ -42,6 +43,8 @@ public final class AcceptStage implements ConnectionHandler {
     private final List<IdentityGrant> grants;
     private final ServerClock clock;
     private final int connectionsMax;
+    private final long descriptorsMax;
+    private final MemoryAccount memory;
     private final LimitListener limits;
 
     private final ConcurrentTaskTracker pluginCalls = new ConcurrentTaskTracker("new connections");
@@ -65,6 +68,7 @@ public final class AcceptStage implements ConnectionHandler {
             List<IdentityGrant> grants,
             ServerClock clock,
             PipelineOptions options,
+            MemoryAccount memory,
             LimitListener limits) {
         this.decode = decode;
         this.replies = replies;
@@ -74,6 +78,8 @@ public final class AcceptStage implements ConnectionHandler {
         this.clock = clock;
         this.connectionsMax = options.connectionsMax();
         this.perAddress = new PerAddressConnectionLimiter(options.connectionsPerAddressMax());
+        this.descriptorsMax = options.description().machine().clientDescriptorsMax();
+        this.memory = memory;
         this.limits = limits;
     }
 
@@ -110,7 +116,10 @@ public final class AcceptStage implements ConnectionHandler {
             limits.exceeded(
                     excess,
                     () -> connection.peer().remoteAddress() + " refused: the number of connections "
-                            + (excess == Limit.CONNECTIONS ? "" : "from this address ") + "is at the limit");
+                            + (excess == Limit.CONNECTIONS_PER_ADDRESS ? "from this address " : "")
+                            + (excess == Limit.CONNECTION_RESOURCES
+                                    ? "is at the limit that the heap and the file descriptors (ulimit -n) allow"
+                                    : "is at the limit"));
             connection.close();
             return Refused.INSTANCE;
         }
@@ -142,10 +151,11 @@ public final class AcceptStage implements ConnectionHandler {
         if (!perAddress.tryAcquire(address)) {
             return Limit.CONNECTIONS_PER_ADDRESS;
         }
-        if (total.incrementAndGet() > connectionsMax && connectionsMax > 0) {
+        boolean tooMany = total.incrementAndGet() > connectionsMax && connectionsMax > 0;
+        if (tooMany || !memory.openConnection(descriptorsMax)) {
             total.decrementAndGet();
             perAddress.gone(address, false);
-            return Limit.CONNECTIONS;
+            return tooMany ? Limit.CONNECTIONS : Limit.CONNECTION_RESOURCES;
         }
         return null;
     }
@@ -205,6 +215,7 @@ public final class AcceptStage implements ConnectionHandler {
         public void closed() {
             client.markClosed();
             connections.remove(client);
+            memory.closeConnection();
             boolean ended = placed.gone();
             perAddress.gone(address, ended);
             if (!ended) {

@@ -58,4 +58,10 @@ final class CountedConnection implements Connection {
         }
         transport.close();
     }
+
+    @Override
+    public void abort() {
+        close();
+        transport.abort();
+    }
 }

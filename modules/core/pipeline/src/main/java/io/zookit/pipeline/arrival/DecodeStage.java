@@ -12,7 +12,7 @@ import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ClientConnection.Phase;
-import io.zookit.pipeline.limits.BytesInFlight;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
@@ -36,6 +36,10 @@ public final class DecodeStage {
     private static final Logger LOG = LoggerFactory.getLogger(DecodeStage.class);
     private static final int LENGTH_BYTES = 4;
     private static final int HEADER_BYTES = 8;
+
+    /** The heap of a request in addition to its body. */
+    private static final int REQUEST_BYTES = 200;
+
     private final RingBuffer<RequestEvent> ring;
     private final Operations operations;
     private final FourLetterCommands commands;
@@ -44,9 +48,8 @@ public final class DecodeStage {
     private final ServerClock clock;
     private final LimitListener limits;
     private final int frameBytesMax;
-    private final BytesInFlight inFlight;
-    private final Queue<ClientConnection> pausedForRing = new ConcurrentLinkedQueue<>();
-    private final Queue<ClientConnection> pausedForMemory = new ConcurrentLinkedQueue<>();
+    private final MemoryAccount memory;
+    private final PausedConnections paused;
     private final Queue<PendingCommand> pendingCommands = new ConcurrentLinkedQueue<>();
 
     public DecodeStage(
@@ -57,7 +60,7 @@ public final class DecodeStage {
             ServerRole role,
             ServerClock clock,
             int frameBytesMax,
-            BytesInFlight inFlight,
+            MemoryAccount memory,
             LimitListener limits) {
         this.ring = ring;
         this.operations = operations;
@@ -67,7 +70,8 @@ public final class DecodeStage {
         this.clock = clock;
         this.limits = limits;
         this.frameBytesMax = frameBytesMax;
-        this.inFlight = inFlight;
+        this.memory = memory;
+        this.paused = new PausedConnections(memory);
     }
 
     /** Returns the registry of four-letter commands. */
@@ -89,14 +93,12 @@ public final class DecodeStage {
     }
 
     private boolean take(ClientConnection connection, ByteBuffer bytes) {
+        int start = bytes.position();
         while (bytes.remaining() >= LENGTH_BYTES) {
             if (connection.phase() == Phase.CONNECTING || connection.phase() == Phase.ENDED) {
                 return false;
             }
-            if (connection.isQueueFull()) {
-                // The state thread resumes reading later.
-                return false;
-            }
+
             int length = bytes.getInt(bytes.position());
             if (connection.phase() == Phase.NEW && commands.isWord(length)) {
                 FourLetterCommand command = commands.word(length);
@@ -113,42 +115,33 @@ public final class DecodeStage {
             if (bytes.remaining() < LENGTH_BYTES + length) {
                 return true;
             }
-            if (!inFlight.hasRoomFor(length)) {
+            if (!memory.admitsRequest(connection.memory(), length, 0)) {
                 limits.exceeded(
-                        Limit.LARGE_REQUEST_BYTES, () -> "large requests are delayed until earlier ones complete");
-                connection.paused(true);
-                pausedForMemory.add(connection);
+                        Limit.LARGE_REQUEST_BYTES,
+                        () -> connection.peer().remoteAddress()
+                                + ": reading is paused until earlier requests complete");
+                paused.awaitMemory(connection, length);
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
             if (!frame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
                 limits.exceeded(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
-                return pause(connection);
+                paused.awaitSlot(connection, bytes.position() > start);
+                return false;
             }
             bytes.position(end);
         }
         return connection.phase() != Phase.CONNECTING && connection.phase() != Phase.ENDED;
     }
 
-    /** Returns the connections paused because the request ring was full. The state thread resumes them. */
-    public Queue<ClientConnection> pausedForRing() {
-        return pausedForRing;
-    }
-
-    /** Returns the connections paused until enough other large requests have completed. */
-    public Queue<ClientConnection> pausedForMemory() {
-        return pausedForMemory;
+    /** Returns the connections that are not being read. The state thread resumes them. */
+    public PausedConnections paused() {
+        return paused;
     }
 
     /** Returns the pending four-letter commands, at most one per connection. They bypass the request ring. */
     public Queue<PendingCommand> pendingCommands() {
         return pendingCommands;
-    }
-
-    private boolean pause(ClientConnection connection) {
-        connection.paused(true);
-        pausedForRing.add(connection);
-        return false;
     }
 
     private boolean tooLong(ClientConnection connection, int length) {
@@ -230,7 +223,12 @@ public final class DecodeStage {
         } catch (InsufficientCapacityException full) {
             return false;
         }
-        inFlight.add(request);
+        // A forwarded request is copied into a packet, together with the identities of its client.
+        long forwardedBytes = request.undecoded() == null
+                ? 0
+                : request.frameBytes() + connection.memory().identityBytes();
+        request.addHeapBytes(REQUEST_BYTES + forwardedBytes);
+        memory.chargeRequest(connection.memory(), request.heapBytes());
         ring.get(sequence).request(connection, request);
         ring.publish(sequence);
         return true;

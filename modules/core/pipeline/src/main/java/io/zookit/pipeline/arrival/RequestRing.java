@@ -3,7 +3,7 @@ package io.zookit.pipeline.arrival;
 import com.lmax.disruptor.EventPoller;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.YieldingWaitStrategy;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /** The ring buffer that carries requests from many producer threads to the state thread, which polls it. */
 public final class RequestRing {
@@ -27,32 +27,17 @@ public final class RequestRing {
         return ring;
     }
 
-    /** Returns the sequence of the newest claimed slot, which another thread may still be filling. */
-    long publishedSequence() {
-        return ring.getCursor();
-    }
-
-    /** Returns the sequence of the newest consumed event. */
-    long consumedSequence() {
-        return poller.getSequence().get();
-    }
-
-    /** Returns the number of free slots. */
-    public long freeSlots() {
-        return ring.remainingCapacity();
-    }
-
     /**
-     * Passes events to a consumer in order, until none is left or the consumer returns false.
+     * Passes the published events to a consumer, in order.
      *
-     * @param handler handles an event and returns whether to continue; it must not retain the event
+     * @param handler handles an event; it must not retain the event
      */
-    public void poll(Predicate<RequestEvent> handler) {
+    public void drain(Consumer<RequestEvent> handler) {
         try {
             poller.poll((event, sequence, endOfBatch) -> {
-                boolean more = handler.test(event);
+                handler.accept(event);
                 event.clear();
-                return more;
+                return true;
             });
         } catch (RuntimeException bug) {
             throw bug;

@@ -23,6 +23,9 @@ public final class AuthInfo {
 
     static final int CHARACTERS_MAX = 1 << 20;
 
+    /** The heap of an identity, in addition to its characters. */
+    private static final int IDENTITY_BYTES = 128;
+
     private final List<Id> initial;
     private final List<IdentityGrant> grants;
     private final List<Authentication> authentications = new ArrayList<>(1);
@@ -66,6 +69,15 @@ public final class AuthInfo {
         proved.forEach(id -> authentications.add(new Authentication(id, lasts)));
         identities = null;
         return true;
+    }
+
+    /** Returns the heap that the authenticated identities take. */
+    public long heapBytes() {
+        long bytes = 0;
+        for (Authentication proof : authentications) {
+            bytes += IDENTITY_BYTES + (long) Character.BYTES * proof.id().id().length();
+        }
+        return bytes;
     }
 
     private static long characters(List<Id> ids) {

@@ -7,6 +7,7 @@ import io.zookit.operation.Caller;
 import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.OpenExchange;
+import io.zookit.pipeline.limits.ConnectionMemory;
 import io.zookit.session.Session;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
@@ -60,8 +61,7 @@ public final class ClientConnection implements Caller, CommandClient {
     private Phase phase = Phase.NEW;
     private long readNanos;
     private long receivedBytes;
-    /** Whether reading is paused because too many requests are queued. Written by the state thread. */
-    private volatile boolean queueFull;
+    private final ConnectionMemory memory = new ConnectionMemory();
     /** Whether reading is paused for lack of pipeline capacity. Set by DECODE and cleared by the state thread. */
     private volatile boolean paused;
 
@@ -83,10 +83,10 @@ public final class ClientConnection implements Caller, CommandClient {
     private @Nullable ArrayDeque<InFlight> waiting;
 
     private @Nullable JuteWriter output;
-    private OutboundBufferTracker.@Nullable Ledger unread;
-    private @Nullable DeferredQueue deferred;
+    private @Nullable UnreadOutput unread;
+    private final RequestQueue queue = new RequestQueue();
     private final ConnectionStatistics statistics = new ConnectionStatistics();
-    private long waitingBytes;
+    private long reservedBytes;
     private boolean active;
     private boolean abandoned;
     private @Nullable ArrayDeque<InFlight> forwardedWrites;
@@ -294,6 +294,11 @@ public final class ClientConnection implements Caller, CommandClient {
         return false;
     }
 
+    /** Returns the heap that the authenticated identities take. */
+    public long authenticatedBytes() {
+        return authInfo == null ? 0 : authInfo.heapBytes();
+    }
+
     /** Returns the authentication exchange that is waiting for the client's next step, or {@code null}. */
     public @Nullable OpenExchange exchange() {
         return exchange;
@@ -341,30 +346,23 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     /** Returns the accounting of output that the client has not read, or {@code null} while there is little. */
-    public OutboundBufferTracker.@Nullable Ledger unread() {
+    @Nullable
+    UnreadOutput unread() {
         return unread;
     }
 
-    public void unread(OutboundBufferTracker.@Nullable Ledger ledger) {
-        unread = ledger;
+    void unread(@Nullable UnreadOutput tracked) {
+        unread = tracked;
     }
 
-    /** Returns the deferred requests, which have not been executed yet, or {@code null} if there are none. */
-    public @Nullable DeferredQueue deferred() {
-        return deferred;
+    /** Returns the requests that have not been started yet. */
+    public RequestQueue queue() {
+        return queue;
     }
 
-    public void deferred(@Nullable DeferredQueue requests) {
-        deferred = requests;
-    }
-
-    /** Returns whether reading is paused because too many requests are queued. Thread-safe. */
-    public boolean isQueueFull() {
-        return queueFull;
-    }
-
-    public void queueFull(boolean now) {
-        queueFull = now;
+    /** Returns the memory that is charged to this connection. Thread-safe. */
+    public ConnectionMemory memory() {
+        return memory;
     }
 
     /** Sets whether reading is paused for lack of pipeline capacity. */
@@ -377,13 +375,16 @@ public final class ClientConnection implements Caller, CommandClient {
      * mean that the client is inactive.
      */
     public boolean isReadingPaused() {
-        return queueFull || paused;
+        return paused;
     }
 
-    /** Adds to the memory counted for this connection's waiting reads, and returns the new total. */
-    long addWaitingBytes(int more) {
-        waitingBytes += more;
-        return waitingBytes;
+    /** Returns the memory that is reserved for the responses to the reads in {@link #waiting}. */
+    public long reservedBytes() {
+        return reservedBytes;
+    }
+
+    void addReservedBytes(long more) {
+        reservedBytes += more;
     }
 
     /** Returns the metrics of this connection. */

@@ -7,10 +7,7 @@ import io.zookit.wire.ReplyHeader;
 import io.zookit.wire.Xid;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes watch events. An event has the same frame for all watchers, so the frame is cached when a second watcher
- * receives it and is copied from then on.
- */
+/** Encodes each watch event once for all its watchers, who receive either a copy or a reference to an {@link EventPage}. */
 final class EventFrame {
     /** The connection state that every event reports. */
     private static final int SYNC_CONNECTED = 3;
@@ -19,31 +16,46 @@ final class EventFrame {
     private @Nullable WatchEventType type;
     private String path = "";
     private long zxid;
+    private EventPage page = new EventPage(0);
+    private boolean inPage;
 
-    /** Writes the frame of an event and returns its length in bytes. */
-    int write(JuteWriter writer, WatchEventType nextType, String nextPath, long nextZxid) {
+    /** Makes an event the current one, and returns the length of its frame. */
+    int select(WatchEventType nextType, String nextPath, long nextZxid) {
         // The watchers of an event are notified consecutively with the same string, so this comparison is cheap.
         if (nextType != type || nextZxid != zxid || !nextPath.equals(path)) {
             type = nextType;
             path = nextPath;
             zxid = nextZxid;
-            frame.clear();
-            return encode(writer, nextType);
+            inPage = false;
+            encode(nextType);
         }
-        if (frame.size() == 0) {
-            encode(frame, nextType);
-        }
-        writer.insert(writer.size(), frame);
         return frame.size();
     }
 
-    private int encode(JuteWriter writer, WatchEventType event) {
-        int start = writer.beginFrame();
-        ReplyHeader.write(writer, Xid.NOTIFICATION, zxid, ErrorCode.OK);
-        writer.writeInt(event.code());
-        writer.writeInt(SYNC_CONNECTED);
-        writer.writeString(path);
-        writer.endFrame(start);
-        return writer.size() - start;
+    /** Appends a copy of the current event. */
+    void copyTo(JuteWriter writer) {
+        writer.insert(writer.size(), frame);
+    }
+
+    /** Returns a page whose newest event is the current one. */
+    EventPage page() {
+        if (!inPage) {
+            if (!page.fits(frame.size())) {
+                page = new EventPage(frame.size());
+            }
+            page.add(frame);
+            inPage = true;
+        }
+        return page;
+    }
+
+    private void encode(WatchEventType event) {
+        frame.clear();
+        int start = frame.beginFrame();
+        ReplyHeader.write(frame, Xid.NOTIFICATION, zxid, ErrorCode.OK);
+        frame.writeInt(event.code());
+        frame.writeInt(SYNC_CONNECTED);
+        frame.writeString(path);
+        frame.endFrame(start);
     }
 }

@@ -4,7 +4,9 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.Request;
 import io.zookit.tree.Outcome;
+import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
+import io.zookit.wire.TxnCodec;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,10 @@ public final class InFlight {
     private LoggedTxn.@Nullable Digest leaderDigest;
     private @Nullable Outcome outcome;
     private long reservedBytes;
-    private int waitingBytes;
+    private long heapBytes;
+
+    /** The log record of the transaction, while {@link #txn} is dropped to save memory. */
+    private byte @Nullable [] record;
 
     private InFlight(
             @Nullable ClientConnection connection,
@@ -106,6 +111,7 @@ public final class InFlight {
     public void markUndecided() {
         header = null;
         txn = null;
+        record = null;
         readyZxid = AWAY;
     }
 
@@ -138,6 +144,10 @@ public final class InFlight {
     }
 
     public Txn txn() {
+        if (record != null) {
+            txn = TxnCodec.read(JuteReader.of(record)).txn();
+            record = null;
+        }
         return Objects.requireNonNull(txn, "a read has no transaction");
     }
 
@@ -162,13 +172,19 @@ public final class InFlight {
         reservedBytes = answerBytes;
     }
 
-    /** Returns the bytes counted for this entry in {@link QueuedReadLimiter}. */
-    int waitingBytes() {
-        return waitingBytes;
+    /** Returns the memory that is charged for the transaction. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
-    void waitingBytes(int counted) {
-        waitingBytes = counted;
+    public void heapBytes(long charged) {
+        heapBytes = charged;
+    }
+
+    /** Replaces the decoded transaction by its log record, which is much smaller, until it is needed again. */
+    public void compact(byte[] encoded) {
+        record = encoded;
+        txn = null;
     }
 
     /** Returns the result of applying the transaction. It is set before the entry becomes ready. */

@@ -1,11 +1,18 @@
 package io.zookit.pipeline.connection;
 
-import io.zookit.spi.transport.Connection;
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.connection.UnreadOutput.Bytes;
+import io.zookit.pipeline.connection.UnreadOutput.Events;
+import io.zookit.pipeline.connection.UnreadOutput.Segment;
+import io.zookit.pipeline.connection.UnreadOutput.Sent;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,289 +23,294 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the memory of outbound data that clients have not yet read, per client and in total. Znode data is passed to
- * the transport without copying, so data that is sent to several clients is counted only once. Small responses to
- * clients that keep up are not tracked.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ * Passes output to the transport, and charges it to the {@link MemoryAccount} until the client has read it. An array
+ * that several clients receive, such as znode data or a page of events, is charged once. Small responses to clients
+ * that keep up are not tracked.
  *
  * <p>Not thread-safe; used only by the state thread, except for {@link #markDrained}.
  */
 public final class OutboundBufferTracker {
+
     /** A client is tracked once its unread output, or a single response to it, exceeds this size. */
     public static final int LARGE_BYTES = 32 << 10;
-    /**
-     * The amount of unread output at which a client's requests are deferred. Below this amount, transports keep reading
-     * from the client.
-     */
+
+    /** The unread output at which a client's requests wait. Below this amount, transports keep reading from it. */
     public static final int WINDOW_BYTES = 192 << 10;
 
-    /**
-     * The bytes that large responses may copy per cycle, so that small responses do not wait for hundreds of large
-     * ones.
-     */
-    private static final int CYCLE_BYTES_MAX = 1 << 20;
+    /** The bytes that one cycle takes from the backlogs. */
+    private static final int BACKLOG_BYTES_PER_CYCLE = 8 << 20;
 
-    /**
-     * The number of checks without progress that must pass, in addition to the timeout, before a client counts as
-     * stuck. This keeps a pause of the server from being mistaken for a client that has stopped reading.
-     */
-    private static final int STALL_CHECKS = 10;
+    /** The heap of a segment, in addition to its array. */
+    private static final int SEGMENT_BYTES = 96;
 
-    /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
-    private static final long ANSWER_BYTES_MAX = 1L << 30;
-
-    private long bytesMax;
+    private final MemoryAccount memory;
+    private final LimitListener limits;
     private final IdentityHashMap<byte[], Integer> shared = new IdentityHashMap<>();
     private final Set<ClientConnection> tracked = new LinkedHashSet<>();
+
+    /** The connections that have a backlog, and whose transport may be able to take some of it. */
+    private final Set<ClientConnection> sendable = new LinkedHashSet<>();
+
     private final Queue<ClientConnection> drained = new ConcurrentLinkedQueue<>();
-    private long bytes;
-    private long copiedInCycle;
+    private final JuteWriter events = new JuteWriter(0, LARGE_BYTES);
 
-    /**
-     * Creates a tracker.
-     *
-     * @param bytesMax the total size of unread responses at which large responses are deferred for all clients
-     */
-    public OutboundBufferTracker(long bytesMax) {
-        this.bytesMax = bytesMax;
+    OutboundBufferTracker(MemoryAccount memory, LimitListener limits) {
+        this.memory = memory;
+        this.limits = limits;
     }
 
-    /** Changes the total size of unread responses at which large responses are deferred. */
-    public void bytesMax(long newBytesMax) {
-        bytesMax = newBytesMax;
-    }
-
-    /** The unread output of one client. */
-    static final class Ledger {
-        private final ArrayDeque<Part> parts = new ArrayDeque<>(4);
-        private long sentBytes;
-        private long promisedBytes;
-        private long eventBytes;
-        private long takenBytes;
-        private long progressMillis = Long.MIN_VALUE;
-        private int checks;
-        private boolean givenUp;
-
-        /**
-         * Returns whether the client has stopped reading. Must be called at every check, because it tracks progress.
-         */
-        private boolean isStuck(long pendingBytes, long nowMillis, long stallTimeoutMillis) {
-            long takenNow = sentBytes - pendingBytes;
-            if (progressMillis == Long.MIN_VALUE || takenNow > takenBytes || pendingBytes == 0) {
-                takenBytes = takenNow;
-                progressMillis = nowMillis;
-                checks = 0;
-            }
-            checks++;
-            return nowMillis - progressMillis >= stallTimeoutMillis && checks > STALL_CHECKS;
-        }
-    }
-
-    /**
-     * A part of a response.
-     *
-     * @param end the number of bytes sent to the client up to and including this part
-     * @param bytes the array that backs the part
-     * @param shared whether other responses may refer to the same array
-     */
-    private record Part(long end, byte[] bytes, boolean shared) {}
-
-    /** Resets the per-cycle copy budget at the start of a cycle. */
-    public void beginCycle() {
-        copiedInCycle = 0;
-    }
-
-    /** Charges the per-cycle copy budget for bytes that were encoded into a shared array. */
-    public void countEncoded(long length) {
-        copiedInCycle += length;
-    }
-
-    /** Returns whether large responses must wait, either until clients read more or until the next cycle. */
-    public boolean isFull() {
-        return bytes >= bytesMax || copiedInCycle >= CYCLE_BYTES_MAX;
-    }
-
-    /** Returns whether large responses must wait only until the next cycle. */
-    public boolean isFullForThisCycle() {
-        return bytes < bytesMax && copiedInCycle >= CYCLE_BYTES_MAX;
-    }
-
-    /** Returns whether a response fits both the total limit for unread output and a frame. */
-    public boolean fits(long answerBytes) {
-        return answerBytes <= Math.min(bytesMax, ANSWER_BYTES_MAX);
-    }
-
-    /** Returns the memory of unread responses in bytes, including reservations. */
-    public long bytes() {
-        return bytes;
-    }
-
-    /** Returns whether any client is tracked because it has much unread output or is receiving a large response. */
+    /** Returns whether any client has much unread output. */
     public boolean hasTrackedClients() {
         return !tracked.isEmpty();
     }
 
-    /** Calls a consumer for each tracked client. */
-    public void forEachTracked(Consumer<ClientConnection> consumer) {
-        tracked.forEach(consumer);
+    /** Returns the clients that have much unread output. */
+    public List<ClientConnection> trackedClients() {
+        return List.copyOf(tracked);
     }
 
-    /** Returns whether a client must read some of its output before it gets more responses. */
+    /** Returns the memory that a client's unread output holds, including what it shares with other clients. */
+    public long heldBytes(ClientConnection connection) {
+        UnreadOutput output = connection.unread();
+        return output == null ? 0 : output.heldBytes;
+    }
+
+    /** Returns whether a client must read some of its output before more of its requests start. */
     public boolean mustReadFirst(ClientConnection connection) {
-        Ledger ledger = refresh(connection);
-        return ledger != null && connection.transport().pendingBytes() + ledger.promisedBytes >= WINDOW_BYTES;
+        UnreadOutput output = refresh(connection);
+        if (output == null) {
+            return false;
+        }
+        long unread = Math.max(connection.transport().pendingBytes(), output.backlog.isEmpty() ? 0 : output.heldBytes);
+        return unread >= (memory.isOutputFull() ? LARGE_BYTES : WINDOW_BYTES);
     }
 
-    /** Sends a client's buffered output, and tracks it if necessary. */
-    public void send(ClientConnection connection, JuteWriter writer) {
-        Connection transport = connection.transport();
-        if (writer.length() > LARGE_BYTES || refresh(connection) != null) {
-            Ledger ledger = begin(connection);
-            writer.takeParts((source, offset, length, unchanging) -> {
-                byte[] part = unchanging ? source : Arrays.copyOfRange(source, offset, offset + length);
-                transport.sendUnchanging(ByteBuffer.wrap(part, unchanging ? offset : 0, length));
-                add(ledger, part, length, unchanging);
-            });
-        } else {
-            transport.send(writer.toByteBuffer());
-            if (transport.pendingBytes() > LARGE_BYTES) {
-                begin(connection);
+    /** Returns whether a tracked client has read nothing for the given time. Call once in each periodic check. */
+    public boolean isStuck(ClientConnection connection, long nowMillis, long timeoutMillis) {
+        UnreadOutput output = connection.unread();
+        return output != null && output.isStuck(connection.transport().pendingBytes(), nowMillis, timeoutMillis);
+    }
+
+    // ---- sending
+
+    /** Sends a client's buffered output, or appends it to the client's backlog if there is one. */
+    void send(ClientConnection connection, JuteWriter writer) {
+        if (connection.isClosed()) {
+            return;
+        }
+        UnreadOutput known = refresh(connection);
+        if (known == null && writer.length() <= LARGE_BYTES) {
+            connection.transport().send(writer.toByteBuffer());
+            if (connection.transport().pendingBytes() > LARGE_BYTES) {
+                track(connection);
+            }
+        } else if (known == null || !known.closing) {
+            UnreadOutput output = track(connection);
+            hold(
+                    output,
+                    writer,
+                    output.backlog.isEmpty() ? part -> transmit(connection, output, part) : output.backlog::add);
+            shedIfExhausted();
+        }
+    }
+
+    /** Appends the current event of {@code frame} to a client's backlog. */
+    void defer(ClientConnection connection, EventFrame frame) {
+        if (connection.isClosed()) {
+            return;
+        }
+        UnreadOutput output = track(connection);
+        if (output.closing) {
+            return;
+        }
+        EventPage page = frame.page();
+        // One transaction can cause the same event twice for a persistent watch. The second needs a new segment.
+        if (output.backlog.peekLast() instanceof Events last
+                && last.page() == page
+                && !last.indexes().get(page.last())) {
+            last.indexes().set(page.last());
+            return;
+        }
+        Events segment = new Events(page, new BitSet());
+        segment.indexes().set(page.last());
+        charge(output, segment);
+        output.backlog.add(segment);
+        sendable.add(connection);
+        shedIfExhausted();
+    }
+
+    /** Passes a bounded amount of the backlogs to the transport, one connection after another. */
+    void sendBacklogs() {
+        long left = BACKLOG_BYTES_PER_CYCLE;
+        while (left > 0 && !sendable.isEmpty()) {
+            ClientConnection next = sendable.iterator().next();
+            sendable.remove(next);
+            UnreadOutput output = refresh(next);
+            if (output != null) {
+                left -= sendBacklog(next, output);
             }
         }
     }
 
-    /** Counts a watch event. Events cannot be deferred, so the server can only limit how much stays unread. */
-    void event(ClientConnection connection, int length) {
-        Ledger ledger = connection.unread();
-        if (ledger != null) {
-            ledger.eventBytes += length;
+    /** Returns whether {@link #sendBacklogs} has more to do. */
+    public boolean hasSendableBacklogs() {
+        return !sendable.isEmpty();
+    }
+
+    private long sendBacklog(ClientConnection connection, UnreadOutput output) {
+        // Sending copies the events, so all connections together get only half of the remaining memory.
+        long window = Math.max(1, Math.min(WINDOW_BYTES, memory.outputHeadroomBytes() / 2 / tracked.size()));
+        long before = output.sentBytes;
+        while (!output.backlog.isEmpty() && connection.transport().pendingBytes() < window) {
+            Segment segment = output.backlog.remove();
+            if (segment instanceof Events deferred) {
+                deferred.page().write(deferred.indexes(), events);
+                hold(output, events, part -> transmit(connection, output, part));
+                events.clear();
+                release(output, deferred);
+            } else {
+                transmit(connection, output, (Bytes) segment);
+            }
+        }
+        if (output.closing && output.backlog.isEmpty()) {
+            connection.transport().close();
+        }
+        return output.sentBytes - before;
+    }
+
+    private void hold(UnreadOutput output, JuteWriter writer, Consumer<Bytes> consumer) {
+        writer.takeParts((source, offset, length, unchanging) -> {
+            Bytes part = unchanging
+                    ? new Bytes(source, offset, length, true)
+                    : new Bytes(Arrays.copyOfRange(source, offset, offset + length), 0, length, false);
+            charge(output, part);
+            consumer.accept(part);
+        });
+    }
+
+    private static void transmit(ClientConnection connection, UnreadOutput output, Bytes part) {
+        connection.transport().sendUnchanging(ByteBuffer.wrap(part.array(), part.offset(), part.length()));
+        output.sentBytes += part.length();
+        output.sent.add(new Sent(output.sentBytes, part));
+    }
+
+    /** Closes a connection after its backlog has been sent. Later output is discarded. */
+    void close(ClientConnection connection) {
+        UnreadOutput output = connection.unread();
+        if (output == null || output.backlog.isEmpty()) {
+            connection.transport().close();
+        } else {
+            output.closing = true;
+            connection.abandon();
         }
     }
 
-    /** Reserves memory for a future response, because that response cannot be deferred once it is due. */
-    public void reserve(ClientConnection connection, long answerBytes) {
-        if (!connection.isClosed()) {
-            begin(connection).promisedBytes += answerBytes;
-            bytes += answerBytes;
-        }
-    }
-
-    /** Releases a reservation because the response has been written or abandoned. */
-    public void releaseReservation(ClientConnection connection, long answerBytes) {
-        Ledger ledger = connection.unread();
-        if (ledger != null && answerBytes > 0) {
-            ledger.promisedBytes -= answerBytes;
-            bytes -= answerBytes;
-            markDrained(connection);
-        }
-    }
-
-    /** Reports that a client may have read enough to get responses again. Thread-safe. */
+    /** Reports that a client may have read some of its output. Thread-safe. */
     public void markDrained(ClientConnection connection) {
         drained.add(connection);
     }
 
     /** Returns the next client that was reported to {@link #markDrained}, or {@code null} if there is none. */
-    @Nullable
-    public ClientConnection nextDrained() {
+    public @Nullable ClientConnection nextDrained() {
         return drained.poll();
     }
 
-    /** Releases everything counted for a closed connection, whose transport buffers have been freed. */
+    /** Releases the output that a client has read, and continues with its backlog at the end of the cycle. */
+    public void poll(ClientConnection connection) {
+        UnreadOutput output = refresh(connection);
+        if (output != null && !output.backlog.isEmpty()) {
+            sendable.add(connection);
+        }
+    }
+
+    // ---- accounting
+
+    /** Reserves memory for a future response, or releases a reservation if the number is negative. */
+    public void reserve(ClientConnection connection, long bytes) {
+        connection.addReservedBytes(bytes);
+        memory.chargeOutput(bytes);
+    }
+
+    /** Closes a connection immediately, and discards its output and the requests that have not started. */
+    public void abort(ClientConnection connection) {
+        connection.abandon();
+        connection.markClosed();
+        connection.transport().abort();
+        closed(connection);
+    }
+
+    /** Releases the output of a closed connection. */
     public void closed(ClientConnection connection) {
-        Ledger ledger = connection.unread();
-        if (ledger != null) {
-            ledger.parts.forEach(this::release);
-            bytes -= ledger.promisedBytes;
-            end(connection);
+        UnreadOutput output = connection.unread();
+        if (output != null) {
+            output.sent.forEach(part -> release(output, part.segment()));
+            output.backlog.forEach(segment -> release(output, segment));
+            untrack(connection);
         }
     }
 
-    /**
-     * Checks all tracked clients and returns those that read too slowly.
-     *
-     * @param patience returns how many milliseconds a client may go without reading
-     * @param eventBytesMax the maximum size of unread events per client, even if the total is below its limit
-     * @return the clients that exceed a limit; each client is returned only once
-     */
-    public List<ClientConnection> tooSlow(long nowMillis, ReadTimeout patience, long eventBytesMax) {
-        List<ClientConnection> slow = new ArrayList<>();
-        // Events cannot be deferred. While the total is over its limit, each client may hold only an equal share.
-        long excess = bytes - bytesMax;
-        for (ClientConnection connection : List.copyOf(tracked)) {
-            Ledger ledger = refresh(connection);
-            if (ledger != null && !ledger.givenUp) {
-                long pending = connection.transport().pendingBytes();
-                long events = Math.min(ledger.eventBytes, pending);
-                ledger.givenUp = ledger.isStuck(pending, nowMillis, patience.millis(connection))
-                        || events > eventBytesMax
-                        || (excess >= 0 && events > bytesMax / tracked.size());
-                if (ledger.givenUp) {
-                    excess -= pending;
-                    slow.add(connection);
-                }
-            }
+    private void shedIfExhausted() {
+        if (memory.outputHeadroomBytes() >= 0) {
+            return;
         }
-        return slow;
+        trackedClients().forEach(this::refresh);
+        while (memory.outputHeadroomBytes() < 0 && !tracked.isEmpty()) {
+            ClientConnection largest = Collections.max(tracked, Comparator.comparingLong(this::heldBytes));
+            long bytes = heldBytes(largest);
+            limits.exceeded(
+                    Limit.SLOW_CLIENT,
+                    () -> largest.peer().remoteAddress()
+                            + " closed: client memory is exhausted, and this client has the most unread output, "
+                            + bytes + " bytes");
+            abort(largest);
+        }
     }
 
-    /** Returns how long a client may go without reading. */
-    @FunctionalInterface
-    public interface ReadTimeout {
-        long millis(ClientConnection connection);
-    }
-
-    /** Releases the output that a client has read. Returns its ledger, or {@code null} if it is no longer tracked. */
-    @Nullable
-    public Ledger refresh(ClientConnection connection) {
-        Ledger ledger = connection.unread();
-        if (ledger == null) {
+    /** Releases the output that a client has read. Returns the rest, or {@code null} if it is no longer tracked. */
+    private @Nullable UnreadOutput refresh(ClientConnection connection) {
+        UnreadOutput output = connection.unread();
+        if (output == null) {
             return null;
         }
         long pending = connection.transport().pendingBytes();
-        long takenBytes = ledger.sentBytes - pending;
-        Part first;
-        while ((first = ledger.parts.peek()) != null && first.end() <= takenBytes) {
-            release(ledger.parts.poll());
+        Sent first;
+        while ((first = output.sent.peek()) != null && first.end() <= output.sentBytes - pending) {
+            release(output, output.sent.remove().segment());
         }
-        if (ledger.promisedBytes == 0 && pending <= LARGE_BYTES && ledger.parts.isEmpty()) {
-            end(connection);
+        if (pending <= LARGE_BYTES && output.sent.isEmpty() && output.backlog.isEmpty()) {
+            untrack(connection);
             return null;
         }
-        return ledger;
+        return output;
     }
 
-    private Ledger begin(ClientConnection connection) {
-        Ledger ledger = connection.unread();
-        if (ledger == null) {
-            ledger = new Ledger();
-            ledger.sentBytes = connection.transport().pendingBytes();
-            connection.unread(ledger);
+    private UnreadOutput track(ClientConnection connection) {
+        UnreadOutput output = connection.unread();
+        if (output == null) {
+            output = new UnreadOutput(connection.transport().pendingBytes());
+            connection.unread(output);
             tracked.add(connection);
         }
-        return ledger;
+        return output;
     }
 
-    private void end(ClientConnection connection) {
+    private void untrack(ClientConnection connection) {
         connection.unread(null);
         tracked.remove(connection);
+        sendable.remove(connection);
     }
 
-    private void add(Ledger ledger, byte[] part, int length, boolean unchanging) {
-        ledger.sentBytes += length;
-        ledger.parts.add(new Part(ledger.sentBytes, part, unchanging));
-        copiedInCycle += unchanging ? 0 : length;
-        if (!unchanging || shared.merge(part, 1, Integer::sum) == 1) {
-            bytes += part.length;
-        }
+    private void charge(UnreadOutput output, Segment segment) {
+        boolean first = !segment.shared() || shared.merge(segment.array(), 1, Integer::sum) == 1;
+        output.heldBytes += SEGMENT_BYTES + segment.array().length;
+        memory.chargeOutput(SEGMENT_BYTES + (first ? segment.array().length : 0));
     }
 
-    private void release(Part part) {
-        if (!part.shared()
-                || shared.computeIfPresent(part.bytes(), (data, holders) -> holders == 1 ? null : holders - 1)
-                        == null) {
-            bytes -= part.bytes().length;
-        }
+    private void release(UnreadOutput output, Segment segment) {
+        boolean last = !segment.shared()
+                || shared.computeIfPresent(segment.array(), (array, holders) -> holders == 1 ? null : holders - 1)
+                        == null;
+        output.heldBytes -= SEGMENT_BYTES + segment.array().length;
+        memory.chargeOutput(-(SEGMENT_BYTES + (last ? segment.array().length : 0)));
     }
 }

@@ -2,6 +2,8 @@ package io.zookit.pipeline.connection;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
+import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.ConnectResponse;
 import io.zookit.wire.JuteWriter;
@@ -28,6 +30,9 @@ public final class ReplyStage {
     /** The total capacity of the pooled buffers: one buffer of the initial size per connection between two flushes. */
     static final long KEPT_BYTES_MAX = (long) TOUCHED_MAX * WRITER_BYTES;
 
+    /** The bytes of events that one cycle copies for individual connections. Further events are shared. */
+    private static final int COPIED_EVENT_BYTES_MAX = 1 << 20;
+
     private final Statistics statistics;
     private final OutboundBufferTracker unread;
     /** The error code for a failed SASL login. */
@@ -36,6 +41,7 @@ public final class ReplyStage {
     private final List<ClientConnection> touched = new ArrayList<>();
     private final ArrayDeque<JuteWriter> writers = new ArrayDeque<>();
     private long keptBytes;
+    private long copiedEventBytes;
     private final EventFrame eventFrame = new EventFrame();
     /**
      * Watch events triggered while a response is being written. They are inserted into the output ahead of that
@@ -46,24 +52,14 @@ public final class ReplyStage {
     private @Nullable ClientConnection replying;
 
     /**
-     * Creates the stage for a server that does not require SASL.
-     *
-     * @param unreadBytesMax the total size of unread responses, over all clients, at which large responses are
-     *     deferred
-     */
-    public ReplyStage(Statistics statistics, long unreadBytesMax) {
-        this(statistics, unreadBytesMax, false);
-    }
-
-    /**
      * Creates the stage.
      *
      * @param needsSasl whether clients must log in with SASL, in which case client libraries expect a dedicated
      *     error code for a failed login
      */
-    public ReplyStage(Statistics statistics, long unreadBytesMax, boolean needsSasl) {
+    public ReplyStage(Statistics statistics, MemoryAccount memory, LimitListener limits, boolean needsSasl) {
         this.statistics = statistics;
-        this.unread = new OutboundBufferTracker(unreadBytesMax);
+        this.unread = new OutboundBufferTracker(memory, limits);
         this.failedLogin = needsSasl ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
     }
 
@@ -146,28 +142,39 @@ public final class ReplyStage {
         }
     }
 
-    /** Writes a watch event. */
+    /** Writes a watch event, or adds it to the connection's backlog if there are many events or its client is behind. */
     void event(ClientConnection connection, WatchEventType type, String path, long zxid) {
-        boolean beforeReply = connection == replying;
-        JuteWriter writer = beforeReply ? eventsBeforeReply : output(connection);
-        int length = eventFrame.write(writer, type, path, zxid);
+        int length = eventFrame.select(type, path, zxid);
         statistics.countEvent(length);
-        unread.event(connection, length);
-        if (beforeReply) {
+        if (connection == replying) {
+            eventFrame.copyTo(eventsBeforeReply);
             connection.statistics().countSent();
-        } else {
+        } else if (connection.unread() == null && copiedEventBytes + length <= COPIED_EVENT_BYTES_MAX) {
+            copiedEventBytes += length;
+            JuteWriter writer = output(connection);
+            eventFrame.copyTo(writer);
             written(connection, writer);
+        } else {
+            handOver(connection);
+            unread.defer(connection, eventFrame);
+            connection.statistics().countSent();
         }
     }
 
     /** Closes a connection after its buffered output has been sent. */
     public void close(ClientConnection connection) {
         handOver(connection);
-        connection.transport().close();
+        unread.close(connection);
     }
 
     /** Passes all buffered output to the transport. Called at the end of each cycle. */
     public void flush() {
+        handOverAll();
+        unread.sendBacklogs();
+        copiedEventBytes = 0;
+    }
+
+    private void handOverAll() {
         for (int i = 0; i < touched.size(); i++) {
             handOver(touched.get(i));
         }
@@ -178,7 +185,7 @@ public final class ReplyStage {
         JuteWriter writer = connection.output();
         if (writer == null) {
             if (touched.size() >= TOUCHED_MAX && replying == null) {
-                flush();
+                handOverAll();
             }
             writer = takeWriter();
             connection.output(writer);

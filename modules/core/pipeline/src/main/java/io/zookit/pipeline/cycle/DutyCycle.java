@@ -13,6 +13,7 @@ import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.spi.ServerClock;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The duty cycle of the state thread. One cycle applies the committed transactions, processes new requests, runs the
@@ -20,6 +21,9 @@ import java.util.List;
  * each connection is sent together. {@code StateExecutor} may run several cycles in a row on one thread.
  */
 public final class DutyCycle {
+    /** The time for applying transactions in one cycle. */
+    private static final long APPLY_NANOS = 4_000_000;
+
     private final ServerClock clock;
     private final StateTaskQueue tasks;
     private final CommitStage commit;
@@ -34,6 +38,7 @@ public final class DutyCycle {
     private final ReplyStage replies;
     private final Snapshots snapshots;
     private final CycleTimer timer;
+    private final BooleanSupplier hasLearnerRequests;
     private final Runnable ended;
 
     /**
@@ -41,6 +46,7 @@ public final class DutyCycle {
      *
      * @param backlog the tasks that continue earlier requests; they run in this order, before new requests are taken
      * @param timers the periodic tasks and timeouts; they run in this order, after new requests have been taken
+     * @param hasLearnerRequests whether requests that learners have forwarded are queued
      * @param ended called at the end of each cycle
      */
     public DutyCycle(
@@ -58,6 +64,7 @@ public final class DutyCycle {
             ReplyStage replies,
             Snapshots snapshots,
             CycleTimer timer,
+            BooleanSupplier hasLearnerRequests,
             Runnable ended) {
         this.clock = clock;
         this.tasks = tasks;
@@ -73,13 +80,18 @@ public final class DutyCycle {
         this.replies = replies;
         this.snapshots = snapshots;
         this.timer = timer;
+        this.hasLearnerRequests = hasLearnerRequests;
         this.ended = ended;
     }
 
-    /** Runs one cycle. Call only on the state thread. Correctness depends on the order of these calls. */
-    public void run() {
+    /**
+     * Runs one cycle. Call only on the state thread. Correctness depends on the order of these calls.
+     *
+     * @return whether work is left because the time for one cycle was used up
+     */
+    public boolean run() {
         long nowMillis = begin();
-        applyCommitted();
+        boolean unapplied = applyCommitted();
         run(backlog, nowMillis);
         intake.poll();
         run(timers, nowMillis);
@@ -87,9 +99,10 @@ public final class DutyCycle {
         replies.flush();
         intake.resumePausedConnections();
         snapshots.endCycle(nowMillis);
-        intake.pause(snapshots.delaysRequests());
+        intake.pauseWrites(snapshots.delaysRequests());
         timer.at(nextDeadlineMillis(nowMillis));
         ended.run();
+        return unapplied || intake.hasWork() || replies.unread().hasSendableBacklogs();
     }
 
     private static void run(List<TimedTask> tasks, long nowMillis) {
@@ -100,7 +113,7 @@ public final class DutyCycle {
 
     private long begin() {
         long nowMillis = clock.monotonicMillis();
-        intake.beginCycle(nowMillis);
+
         responses.beginCycle(clock.monotonicNanos());
         sessions.beginCycle(nowMillis);
         diskSpace.beginCycle(nowMillis);
@@ -111,9 +124,10 @@ public final class DutyCycle {
      * Drains the task queue before reading the committed zxid. Every transaction that was committed before a learner
      * sent a request is therefore applied here before that request is processed.
      */
-    private void applyCommitted() {
+    private boolean applyCommitted() {
         tasks.drain();
-        apply.applyUpTo(commit.committedZxid());
+        long endNanos = hasLearnerRequests.getAsBoolean() ? Long.MAX_VALUE : responses.cycleNanos() + APPLY_NANOS;
+        return apply.applyUpTo(commit.committedZxid(), endNanos);
     }
 
     private long nextDeadlineMillis(long nowMillis) {

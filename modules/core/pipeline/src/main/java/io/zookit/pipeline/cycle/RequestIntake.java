@@ -1,144 +1,153 @@
 package io.zookit.pipeline.cycle;
 
+import io.zookit.monitoring.FourLetterCommandRunner;
 import io.zookit.pipeline.arrival.AcceptStage;
 import io.zookit.pipeline.arrival.DecodeStage;
-import io.zookit.pipeline.arrival.IngressWatermark;
 import io.zookit.pipeline.arrival.PendingCommand;
+import io.zookit.pipeline.arrival.RequestEvent;
 import io.zookit.pipeline.arrival.RequestRing;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.limits.BytesInFlight;
-import io.zookit.pipeline.prepare.PrepareStage;
-import io.zookit.pipeline.prepare.RequestRouter;
-import io.zookit.pipeline.reply.DeferredRequests;
+import io.zookit.pipeline.connection.OutboundBufferTracker;
+import io.zookit.pipeline.connection.RequestQueue;
+import io.zookit.pipeline.connection.RequestQueue.Authentication;
+import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.prepare.StartConditions;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ServerContext;
-import java.util.function.BooleanSupplier;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
- * Consumes the request ring on the state thread. It passes new requests to the PREPARE stage until the limit on
- * outstanding proposals is reached. Each free slot under that limit is called a <em>credit</em>. This class also cleans up after closed connections and resumes the connections that were
- * paused for backpressure.
+ * Moves all events from the request ring to the queues of their connections, and runs the {@link RequestScheduler}.
+ * The ring is emptied in every cycle, so a request that has to wait delays no other connection. This class also
+ * cleans up after closed connections.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class RequestIntake {
+
     private final ServerContext server;
     private final RequestRing ring;
-    private final IngressWatermark watermark;
     private final AcceptStage accept;
     private final DecodeStage decode;
-    private final BytesInFlight inFlight;
-    private final PrepareStage prepare;
-    private final RequestRouter router;
-    private final DeferredRequests deferredRequests;
+    private final RunQueue runQueue;
+    private final RequestScheduler scheduler;
+    private final StartConditions conditions;
+    private final FourLetterCommandRunner commandRunner;
     private final SessionLifecycle sessions;
+    private final OutboundBufferTracker unread;
+    private final MemoryAccount memory;
     private final OutstandingProposals proposals;
-    private final BooleanSupplier waitingForLeader;
 
-    /**
-     * Creates the intake.
-     *
-     * @param waitingForLeader whether requests must stay queued until an election ends
-     */
+    /** The closed connections that still have requests to start. */
+    private final Set<ClientConnection> closing = new HashSet<>();
+
     public RequestIntake(
             ServerContext server,
             RequestRing ring,
-            IngressWatermark watermark,
             AcceptStage accept,
             DecodeStage decode,
-            BytesInFlight inFlight,
-            PrepareStage prepare,
-            RequestRouter router,
-            DeferredRequests deferredRequests,
+            RunQueue runQueue,
+            RequestScheduler scheduler,
+            StartConditions conditions,
+            FourLetterCommandRunner commandRunner,
             SessionLifecycle sessions,
-            OutstandingProposals proposals,
-            BooleanSupplier waitingForLeader) {
+            OutboundBufferTracker unread,
+            MemoryAccount memory,
+            OutstandingProposals proposals) {
         this.server = server;
         this.ring = ring;
-        this.watermark = watermark;
         this.accept = accept;
         this.decode = decode;
-        this.inFlight = inFlight;
-        this.prepare = prepare;
-        this.router = router;
-        this.deferredRequests = deferredRequests;
+        this.runQueue = runQueue;
+        this.scheduler = scheduler;
+        this.conditions = conditions;
+        this.commandRunner = commandRunner;
         this.sessions = sessions;
+        this.unread = unread;
+        this.memory = memory;
         this.proposals = proposals;
-        this.waitingForLeader = waitingForLeader;
     }
 
-    void beginCycle(long nowMillis) {
-        watermark.beginCycle(nowMillis);
-    }
-
-    /** Stops or resumes taking requests, including deferred and forwarded ones. */
-    void pause(boolean pause) {
+    /** Stops or resumes starting writes, including forwarded ones. */
+    void pauseWrites(boolean pause) {
         proposals.pause(pause);
     }
 
     /** Processes the commands, requests and closed connections that have arrived. */
     void poll() {
         takeCommands();
-        takeRequests();
-        watermark.advance();
-        removeClosedConnections();
+        ring.drain(this::enqueue);
+        scheduler.run(this::removeIfClosing);
+        takeClosedConnections();
         sessions.touchActive();
+    }
+
+    /** Returns whether requests can start, so that another cycle must follow. */
+    boolean hasWork() {
+        return scheduler.hasWork();
+    }
+
+    /** Resumes reading from the paused connections that can continue. */
+    void resumePausedConnections() {
+        decode.paused().resume();
     }
 
     /** Processes four-letter commands. They create no transactions, so they need neither credits nor a leader. */
     private void takeCommands() {
         PendingCommand next;
         while ((next = decode.pendingCommands().poll()) != null) {
-            prepare.dispatch(next);
+            countReceived(next.connection());
+            commandRunner.submit(next.connection(), next.command());
         }
     }
 
-    private void takeRequests() {
-        if (acceptsRequests()) {
-            ring.poll(event -> {
-                prepare.dispatch(event);
-                return acceptsRequests();
-            });
+    private void enqueue(RequestEvent event) {
+        ClientConnection connection = event.connection();
+        countReceived(connection);
+        sessions.markActive(connection);
+        RequestQueue queue = connection.queue();
+        switch (event.kind()) {
+            case REQUEST -> queue.add(event.request());
+            case CONNECT -> queue.connect(event.connectRequest());
+            case AUTHENTICATED ->
+                queue.authentication(
+                        new Authentication(event.xid(), event.saslRequest(), event.verdict(), connection.readNanos()));
         }
+        runQueue.wake(connection);
     }
 
-    /**
-     * Returns whether to consume more requests. When the credits run out or a leader is being elected, requests stay in
-     * the ring. This applies backpressure to clients without blocking the state thread.
-     */
-    private boolean acceptsRequests() {
-        return proposals.hasCredit() && !waitingForLeader.getAsBoolean();
+    private void countReceived(ClientConnection connection) {
+        server.statistics().countReceived();
+        connection.statistics().countReceived();
     }
 
-    private void removeClosedConnections() {
+    private void takeClosedConnections() {
         ClientConnection closed;
-        while ((closed = accept.closedConnections().peek()) != null && deferredRequests.finish(closed, router::route)) {
-            accept.closedConnections().remove();
+        while ((closed = accept.closedConnections().poll()) != null) {
+            unread.closed(closed);
             server.state().watches().removeAll(closed);
             server.statistics().countClosed(closed.receivedBytes(), closed.session() != null);
-            sessions.disconnected(closed);
+            if (closed.queue().isEmpty()) {
+                remove(closed);
+            } else {
+                closing.add(closed);
+                runQueue.wake(closed);
+            }
         }
     }
 
-    /**
-     * Resumes paused connections in FIFO order. This happens even under constant write load, because a paused
-     * connection may have a ping waiting to be read.
-     */
-    void resumePausedConnections() {
-        ClientConnection paused;
-        long freeSlots = ring.freeSlots();
-        while ((acceptsRequests() || freeSlots-- > 0)
-                && (paused = decode.pausedForRing().poll()) != null) {
-            resume(paused);
-        }
-        while (inFlight.hasRoom() && (paused = decode.pausedForMemory().poll()) != null) {
-            resume(paused);
+    private void removeIfClosing(ClientConnection connection) {
+        if (closing.remove(connection)) {
+            remove(connection);
         }
     }
 
-    private static void resume(ClientConnection paused) {
-        paused.paused(false);
-        paused.transport().resumeReading();
+    private void remove(ClientConnection closed) {
+        conditions.remove(closed);
+        memory.chargeIdentities(closed.memory(), 0);
+        sessions.disconnected(closed);
     }
 }

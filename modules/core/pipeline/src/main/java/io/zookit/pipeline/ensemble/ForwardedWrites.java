@@ -71,6 +71,6 @@ public final class ForwardedWrites implements WritePath {
     private void drop(ClientConnection connection, Request request) {
         connection.abandon();
         replies.close(connection);
-        responses.done(request);
+        responses.done(connection, request);
     }
 }

@@ -142,9 +142,16 @@ public final class LeaderRequestHandler {
     /** Sends the revalidation responses that are due, and processes queued requests while proposal credits last. */
     public void processQueued() {
         confirm();
-        while (!waiting.isEmpty() && proposals.hasCredit()) {
+        for (int left = proposals.creditsForLearners();
+                left > 0 && !waiting.isEmpty() && proposals.hasCredit();
+                left--) {
             waiting.remove().run();
         }
+    }
+
+    /** Returns whether requests of learners are queued. */
+    public boolean hasQueued() {
+        return !waiting.isEmpty();
     }
 
     private void process(long learner, ForwardedRequest request) {

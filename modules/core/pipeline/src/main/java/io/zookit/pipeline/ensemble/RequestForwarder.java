@@ -126,7 +126,7 @@ public final class RequestForwarder {
         InFlight write = inFlight(logged);
         write.leaderDigest(logged.digest());
         statistics.proposed(clock.wallMillis() - logged.header().timeMillis());
-        proposals.add(write, record.length);
+        proposals.add(write, record);
     }
 
     /** Returns the local write that produced this transaction, or a new entry if no local client waits for it. */

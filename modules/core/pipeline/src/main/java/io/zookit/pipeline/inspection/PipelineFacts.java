@@ -220,7 +220,7 @@ public record PipelineFacts(
                 connection.peer().remoteAddress().toString(),
                 connection.peer().localAddress().getPort(),
                 reading,
-                connection.waitingCount(),
+                connection.waitingCount() + connection.queue().size(),
                 counted.received(),
                 counted.sent(),
                 service(connection, counted));

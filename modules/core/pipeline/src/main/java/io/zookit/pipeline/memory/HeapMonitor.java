@@ -2,8 +2,8 @@ package io.zookit.pipeline.memory;
 
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.operation.DataLimit;
-import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.tree.HeapLayout;
@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs a warning when the stored data approaches its heap limit. As the data and the watches grow, this class also
- * lowers two memory limits, so that everything fits into the heap: the limit for responses that clients have not read,
- * and the limit for a snapshot in progress.
+ * Keeps the {@link MemoryAccount} up to date with the size of the data and the watches, and logs a warning when the data
+ * approaches its limit.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -31,25 +30,11 @@ public final class HeapMonitor implements TimedTask {
      */
     private static final double RECOVERED_SHARE = 0.75;
 
-    /** The part of the heap for data, watches, responses and snapshots. The rest is for requests, the consensus and garbage. */
-    private static final double SHARED_PART = 13.0 / 16;
-
-    /**
-     * The free heap is divided by this number to get the limit for unread responses, because building a response takes
-     * up to three times its size.
-     */
-    private static final int RESPONSE_DIVISOR = 3;
-
-    private static final int RESPONSE_FLOOR_DIVISOR = 32;
-    private static final int SNAPSHOT_DIVISOR = 4;
-    private static final int SNAPSHOT_FLOOR_DIVISOR = 64;
-
     private final HeapBudget heap;
     private final HeapLayout layout;
     private final ReplicaState state;
     private final DataLimit limit;
-    private final OutboundBufferTracker unread;
-    private final long unreadBytesMax;
+    private final MemoryAccount memory;
     private final LongConsumer snapshotBytesMax;
     private long nextCheckMillis = Long.MIN_VALUE;
     private long nextWarningMillis = Long.MIN_VALUE;
@@ -57,22 +42,15 @@ public final class HeapMonitor implements TimedTask {
     /**
      * Creates the monitor.
      *
-     * @param unreadBytesMax the limit for unread responses while the heap is empty
      * @param snapshotBytesMax receives the heap that a snapshot in progress may retain
      */
     public HeapMonitor(
-            HeapBudget heap,
-            ReplicaState state,
-            DataLimit limit,
-            OutboundBufferTracker unread,
-            long unreadBytesMax,
-            LongConsumer snapshotBytesMax) {
+            HeapBudget heap, ReplicaState state, DataLimit limit, MemoryAccount memory, LongConsumer snapshotBytesMax) {
         this.heap = heap;
         this.layout = heap.layout();
         this.state = state;
         this.limit = limit;
-        this.unread = unread;
-        this.unreadBytesMax = unreadBytesMax;
+        this.memory = memory;
         this.snapshotBytesMax = snapshotBytesMax;
     }
 
@@ -83,13 +61,8 @@ public final class HeapMonitor implements TimedTask {
         }
         nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
         long used = usedBytes();
-        long free =
-                (long) (heap.heapBytes() * SHARED_PART) - used - state.watches().bytes();
-        snapshotBytesMax.accept(Math.max(heap.heapBytes() / SNAPSHOT_FLOOR_DIVISOR, free / SNAPSHOT_DIVISOR));
-        if (heap.scalesResponses()) {
-            unread.bytesMax(Math.min(
-                    unreadBytesMax, Math.max(heap.heapBytes() / RESPONSE_FLOOR_DIVISOR, free / RESPONSE_DIVISOR)));
-        }
+        memory.update(used, state.watches().bytes());
+        snapshotBytesMax.accept(memory.snapshotBytesMax());
         long headroom = headroomBytes();
         if (headroom != Long.MAX_VALUE) {
             warn(used, Math.max(0, used + headroom), nowMillis);
@@ -127,8 +100,9 @@ public final class HeapMonitor implements TimedTask {
         return limit.headroomBytes(state.tree(), state.sessions().size());
     }
 
-    /** Adds the metrics of the data limit. */
+    /** Adds the metrics of the data limit and of client memory. */
     public void writeTo(Measurements measurements) {
+        memory.writeTo(measurements);
         measurements.put("data_heap_bytes", usedBytes());
         if (heap.dataBytes() != 0) {
             measurements.put("data_heap_limit_bytes", heap.dataBytes());

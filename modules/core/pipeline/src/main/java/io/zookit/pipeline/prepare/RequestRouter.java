@@ -46,13 +46,13 @@ public final class RequestRouter {
         this.responses = responses;
     }
 
-    /** Executes a request. The caller has checked that a proposal credit is available. */
+    /** Executes a request. For a write, the caller has checked that a proposal credit is available. */
     public void route(ClientConnection connection, Request received) {
         // If another connection has taken over the session, the request is dropped without a response.
         Request request =
                 sessions.owns(connection) ? admission.admit(connection, received, responses.cycleNanos()) : null;
         if (request == null) {
-            responses.done(received);
+            responses.done(connection, received);
             return;
         }
         request = localSessions.filter(connection, request);

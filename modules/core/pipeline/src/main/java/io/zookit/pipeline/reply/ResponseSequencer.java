@@ -19,9 +19,9 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
-import io.zookit.pipeline.connection.QueuedReadLimiter;
 import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.limits.BytesInFlight;
+import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.tree.Outcome;
@@ -44,12 +44,12 @@ public final class ResponseSequencer {
     private final ReplicaState state;
     private final AccessControl access;
     private final ReplyStage replies;
-    private final BytesInFlight inFlight;
+    private final MemoryAccount memory;
     private final Statistics statistics;
     private final RequestLimits limits;
     private final AuditedWrites audit;
     private final UsageSamples usage;
-    private final QueuedReadLimiter waitingReads;
+    private final RunQueue runQueue;
     private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
     private long nowNanos;
     /** The result of the current read. It is a field because the callback that writes the response sets it. */
@@ -59,15 +59,16 @@ public final class ResponseSequencer {
             ServerContext server,
             AccessControl access,
             ReplyStage replies,
-            BytesInFlight inFlight,
+            MemoryAccount memory,
+            RunQueue runQueue,
             RequestLimits limits,
             AuditedWrites audit,
             UsageSamples usage) {
         this.state = server.state();
         this.access = access;
         this.replies = replies;
-        this.inFlight = inFlight;
-        this.waitingReads = new QueuedReadLimiter(inFlight.bytesMax());
+        this.memory = memory;
+        this.runQueue = runQueue;
         this.statistics = server.statistics();
         this.limits = limits;
         this.audit = audit;
@@ -100,44 +101,25 @@ public final class ResponseSequencer {
             return;
         }
         InFlight waiting = InFlight.read(connection, request, readyZxid);
-        long expected = expectedBytes(connection, request);
-        if (expected > OutboundBufferTracker.LARGE_BYTES) {
-            // Reserve memory now: if a write follows, this read must complete before that write is applied, however
-            // much output is unread at that time.
-            waiting.reservedBytes(expected);
-            replies.unread().reserve(connection, expected);
-        }
         connection.waiting().add(waiting);
-        waitingReads.begin(connection, waiting, request);
         if (readyZxid > state.tree().lastZxid()) {
             barriers.add(waiting);
         }
     }
 
-    /**
-     * Estimates the size of a response in bytes; 0 means that it is small. The estimate for a multiRead includes the
-     * data that the client's pending writes may add.
-     */
-    long expectedBytes(ClientConnection connection, Request request) {
-        if (!(request instanceof ReadRequest<?> read)) {
-            return 0;
-        }
-        long now = read.answerBytes(context(connection));
-        RequestBody body = read.body();
-        return read.code() == OpCode.MULTI_READ && body != null
-                ? now + Math.min(body.requests().size() * writtenBefore(connection), OutboundBufferTracker.WINDOW_BYTES)
-                : now;
+    /** Returns the approximate size that the response to a read would have now; 0 means that it is small. */
+    public long expectedBytes(ClientConnection connection, ReadRequest<?> request) {
+        return Math.max(0, request.answerBytes(context(connection)));
     }
 
-    /** Returns the bytes that a client's pending writes may add to each znode that it reads after them. */
-    private static long writtenBefore(ClientConnection connection) {
-        long bytes = 0;
-        for (InFlight before : connection.waiting()) {
-            if (before.request() instanceof WriteRequest<?> write) {
-                bytes += write.frameBytes();
-            }
+    /** Reserves memory for the response to a read, if {@link #respondOrQueue} has just queued that read. */
+    public void reserve(ClientConnection connection, Request request, long bytes) {
+        InFlight last =
+                connection.waitingCount() == 0 ? null : connection.waiting().peekLast();
+        if (last != null && last.request() == request) {
+            last.reservedBytes(bytes);
+            replies.unread().reserve(connection, bytes);
         }
-        return bytes;
     }
 
     private ReadContext context(ClientConnection connection) {
@@ -163,6 +145,7 @@ public final class ResponseSequencer {
                 respond(connection, (ReadRequest<?>) request);
             }
         }
+        runQueue.wake(connection);
     }
 
     /** Delays the responses of a connection until a zxid has been applied. */
@@ -241,10 +224,11 @@ public final class ResponseSequencer {
     /** Abandons the pending requests of a connection and releases their resources. They get no response. */
     public void abandon(ClientConnection connection) {
         connection.waiting().forEach(waiting -> {
-            waitingReads.end(connection, waiting);
-            done(waiting.request());
+            ended(connection, waiting);
+            done(connection, waiting.request());
         });
         connection.waiting().clear();
+        runQueue.wake(connection);
     }
 
     private static boolean isWrite(InFlight waiting) {
@@ -286,16 +270,16 @@ public final class ResponseSequencer {
         return List.copyOf(again);
     }
 
-    /** Releases the memory counted for a request that has left its connection's queue. */
+    /** Releases the reservation of a request that has left its connection's queue. */
     private void ended(ClientConnection connection, InFlight waited) {
-        replies.unread().releaseReservation(connection, waited.reservedBytes());
-        waitingReads.end(connection, waited);
+        replies.unread().reserve(connection, -waited.reservedBytes());
+        waited.reservedBytes(0);
     }
 
-    /** Releases the in-flight bytes of a request that has completed or was abandoned. */
-    public void done(@Nullable Request request) {
+    /** Releases the memory of a request that has completed or was abandoned. */
+    public void done(ClientConnection connection, @Nullable Request request) {
         if (request != null) {
-            inFlight.remove(request);
+            memory.chargeRequest(connection.memory(), -request.heapBytes());
         }
     }
 
@@ -303,7 +287,7 @@ public final class ResponseSequencer {
         if (!connection.isClosed()) {
             long zxid = request.replyZxid(state.tree().lastZxid());
             ReadContext context = context(connection);
-            long builtBefore = state.childLists().builtBytes();
+
             readResult = checkSize(connection, request, context);
             if (readResult != ErrorCode.OK) {
                 replies.reply(connection, request.xid(), zxid, readResult);
@@ -320,7 +304,7 @@ public final class ResponseSequencer {
                     return error;
                 });
             }
-            replies.unread().countEncoded(state.childLists().builtBytes() - builtBefore);
+
             if (request.endsConnectionAfter(readResult)) {
                 connection.abandon();
                 replies.close(connection);
@@ -329,22 +313,24 @@ public final class ResponseSequencer {
         responded(connection, request, request.code(), false);
     }
 
-    /** Checks the size of a multiRead, whose response can be larger than the whole state. Returns OK or the error code. */
+    /** Checks the size of a response against the limits. Returns OK or the error code. */
     private ErrorCode checkSize(ClientConnection connection, ReadRequest<?> request, ReadContext context) {
         RequestBody body = request.body();
-        if (request.code() != OpCode.MULTI_READ || body == null) {
+        if (request.isSimple() || body == null) {
             return ErrorCode.OK;
         }
         long bytes = request.readableBytes(context);
-        ErrorCode allowed = limits.mayMultiRead(body.requests().size(), bytes, connection);
-        if (allowed != ErrorCode.OK || replies.unread().fits(bytes)) {
+        boolean multi = request.code() == OpCode.MULTI_READ;
+        ErrorCode allowed = multi ? limits.mayMultiRead(body.requests().size(), bytes, connection) : ErrorCode.OK;
+        if (allowed != ErrorCode.OK
+                || bytes <= Math.max(OutboundBufferTracker.LARGE_BYTES, memory.responseBytesMax(multi))) {
             return allowed;
         }
         limits.listener()
                 .exceeded(
                         Limit.ANSWER_BYTES,
-                        () -> connection.peer().remoteAddress()
-                                + ": a multiRead was refused, because its response would be too long");
+                        () -> connection.peer().remoteAddress() + ": a read was refused, because its response of "
+                                + bytes + " bytes does not fit into memory");
         return ErrorCode.MARSHALLING_ERROR;
     }
 
@@ -355,7 +341,7 @@ public final class ResponseSequencer {
             // while the leader's record of its owner is outdated. The client's reconnect corrects that record.
             connection.abandon();
             replies.close(connection);
-            done(request);
+            done(connection, request);
             return;
         }
         Outcome reported = connection.isZookitClient() ? CapacityError.asRetried(outcome) : outcome;
@@ -380,6 +366,6 @@ public final class ResponseSequencer {
         long bytes = connection.isClosed() ? 0 : statistics.lastResponseBytes();
         usage.answered(connection, connection.peer(), request.body(), request.frameBytes() + bytes, nowNanos);
         connection.statistics().answered(operation, request.xid(), state.tree().lastZxid(), nowNanos, latencyNanos);
-        done(request);
+        done(connection, request);
     }
 }

@@ -6,9 +6,9 @@ import io.zookit.pipeline.apply.ApplyStage;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.RequestForwarder;
-import io.zookit.pipeline.reply.DeferredRequests;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.session.SessionLifecycle;
@@ -46,7 +46,7 @@ public final class RoleTransitions implements TimedTask {
     private final ApplyStage apply;
     private final OutstandingProposals proposals;
     private final ResponseSequencer responses;
-    private final DeferredRequests deferredRequests;
+    private final RunQueue runQueue;
     private final ReplyStage replies;
     private final SessionLifecycle sessions;
     private final SessionMoves moves;
@@ -77,7 +77,7 @@ public final class RoleTransitions implements TimedTask {
             ApplyStage apply,
             OutstandingProposals proposals,
             ResponseSequencer responses,
-            DeferredRequests deferredRequests,
+            RunQueue runQueue,
             ReplyStage replies,
             SessionLifecycle sessions,
             SessionMoves moves,
@@ -92,7 +92,7 @@ public final class RoleTransitions implements TimedTask {
         this.apply = apply;
         this.proposals = proposals;
         this.responses = responses;
-        this.deferredRequests = deferredRequests;
+        this.runQueue = runQueue;
         this.replies = replies;
         this.sessions = sessions;
         this.moves = moves;
@@ -204,7 +204,7 @@ public final class RoleTransitions implements TimedTask {
             proposals.addForwarded(-connection.clearForwardedWrites());
             List<Request> undecided = responses.undecided(connection);
             if (!undecided.isEmpty()) {
-                deferredRequests.retry(connection, undecided);
+                runQueue.retry(connection, undecided);
             }
         }
     }

@@ -35,6 +35,9 @@ public final class StateExecutor {
     private final AtomicInteger announced = new AtomicInteger();
     private final Runnable cycle;
     private final Executor fallback;
+
+    /** Set during a cycle that leaves work for the next one. */
+    private boolean unfinished;
     /** Tracks the thread that is running a cycle. */
     private final TaskTracker tracker = new TaskTracker("requests");
 
@@ -70,6 +73,14 @@ public final class StateExecutor {
         }
     }
 
+    /**
+     * Reports that the current cycle leaves work. The next cycle runs on the fallback executor, so that the transport can
+     * read and write in between. Call only on the state thread.
+     */
+    public void continueLater() {
+        unfinished = true;
+    }
+
     /** Returns whether the calling thread is running a cycle. */
     public boolean isStateThread() {
         return tracker.isCurrentThread();
@@ -90,6 +101,10 @@ public final class StateExecutor {
             tracker.begin();
             cycle.run();
             tracker.end();
+            if (unfinished) {
+                unfinished = false;
+                break;
+            }
             seen = announced.addAndGet(-seen);
             if (seen == 0) {
                 return;

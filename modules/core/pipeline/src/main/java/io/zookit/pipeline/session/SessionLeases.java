@@ -5,8 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.zookit.model.OpCode;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.DeferredQueue;
-import io.zookit.pipeline.reply.DeferredRequests;
+import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
@@ -32,7 +31,7 @@ import java.util.Set;
  *
  * <p>The lease lasts for one third of the timeout, counted from the reported activity. The session cannot expire during
  * the full timeout, even after an election, because a new leader restarts all timeouts. A request that arrives after
- * the lease has ended waits in {@link DeferredRequests} for the next renewal. A partitioned server or a replaced leader
+ * the lease has ended waits in its connection's queue for the next renewal. A partitioned server or a replaced leader
  * cannot renew its leases, and so stops responding.
  *
  * <p>Renewals are sent in batches while a client is active, so the client's requests do not wait. Only the first
@@ -59,7 +58,7 @@ public final class SessionLeases implements TimedTask {
     private final ServerRole role;
     private final ServerClock clock;
     private final EnsembleConsensus consensus;
-    private final DeferredRequests deferredRequests;
+    private final RunQueue runQueue;
 
     private final ArrayDeque<ClientConnection> queued = new ArrayDeque<>();
     private final ArrayDeque<List<Renewal>> inFlight = new ArrayDeque<>();
@@ -75,11 +74,11 @@ public final class SessionLeases implements TimedTask {
      */
     private record Renewal(ClientConnection connection, Session<ClientConnection> session, long startNanos) {}
 
-    public SessionLeases(ServerContext server, EnsembleConsensus consensus, DeferredRequests deferredRequests) {
+    public SessionLeases(ServerContext server, EnsembleConsensus consensus, RunQueue runQueue) {
         this.role = server.role();
         this.clock = server.clock();
         this.consensus = consensus;
-        this.deferredRequests = deferredRequests;
+        this.runQueue = runQueue;
         this.lastBatchMillis = clock.monotonicMillis() - BATCH_INTERVAL_MILLIS_MAX;
     }
 
@@ -95,7 +94,7 @@ public final class SessionLeases implements TimedTask {
 
     private void extend(ClientConnection connection, Session<ClientConnection> session, long startNanos) {
         connection.leaseEndNanos(startNanos + MILLISECONDS.toNanos(session.timeoutMillis()) * LEASE_SIXTEENTHS / 16);
-        deferredRequests.leaseExtended(connection);
+        runQueue.wake(connection);
     }
 
     /** Ends the lease of a connection, so that it gets no response to further requests until a renewal succeeds. */
@@ -118,8 +117,7 @@ public final class SessionLeases implements TimedTask {
     void active(ClientConnection connection, Session<ClientConnection> session, long nowNanos) {
         connection.activeNanos(nowNanos);
         queue(connection, session);
-        DeferredQueue deferred = connection.deferred();
-        Request newest = deferred == null ? null : deferred.last();
+        Request newest = connection.queue().last();
         urgent |= newest != null && newest.code() != OpCode.PING && !connection.hasLeaseAt(newest.receivedNanos());
     }
 

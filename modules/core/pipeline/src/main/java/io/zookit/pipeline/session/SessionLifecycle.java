@@ -8,10 +8,8 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.monitoring.Statistics;
 import io.zookit.operation.CloseSessionOperation;
-import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ClientConnection.Phase;
-import io.zookit.pipeline.connection.DeferredQueue;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.propose.ProposeStage;
@@ -322,18 +320,10 @@ public final class SessionLifecycle {
         connection.transport().resumeReading();
     }
 
-    /**
-     * Returns whether a connection can be kept across an election: the connection is still attached to its
-     * session, and has no deferred requests other than those that wait for a lease.
-     */
+    /** Returns whether a connection can be kept across an election, because it is still attached to its session. */
     public boolean canRetain(ClientConnection connection) {
         Session<ClientConnection> session = connection.session();
-        DeferredQueue deferred = connection.deferred();
-        Request first = deferred == null ? null : deferred.first();
-        return session != null
-                && session.connection() == connection
-                && state.findSession(session.id()) == session
-                && (first == null || !connection.hasLeaseAt(first.receivedNanos()));
+        return session != null && session.connection() == connection && state.findSession(session.id()) == session;
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.zookit.pipeline.setup;
 
 import io.zookit.monitoring.ServerDescription;
+import io.zookit.pipeline.limits.HeapBudget;
 import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.MemoryLimits;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import java.util.Set;
 
@@ -12,8 +14,7 @@ import java.util.Set;
  * @param logRingSize the number of slots in the ring buffer that passes transactions to the log thread; a power of two.
  *     About this many client writes can be proposed but not yet applied.
  * @param frameBytesMax the largest frame that a client may send ({@code jute.maxbuffer})
- * @param bytesInFlightMax the limit on the total size of large requests that have been received but have no response
- *     yet. Above this limit, the server stops reading from connections that send further large requests.
+ * @param bytesInFlightMax the memory for requests that have been received but have no response yet
  * @param unreadBytesMax the total size of unread responses, over all clients, at which large responses are deferred
  * @param sessionTimeoutMillisMin the minimum session timeout
  * @param sessionTimeoutMillisMax the maximum session timeout
@@ -59,4 +60,12 @@ public record PipelineOptions(
         EnsembleOptions ensemble,
         Limits limits,
         Set<String> words,
-        ServerDescription description) {}
+        ServerDescription description) {
+
+    /** Returns the limits of the memory account. */
+    public MemoryLimits memory() {
+        HeapBudget heap = limits.sizes().heap();
+        return new MemoryLimits(
+                heap.heapBytes(), bytesInFlightMax, limits.largeRequestBytes(), unreadBytesMax, heap.scalesResponses());
+    }
+}

@@ -1,14 +1,18 @@
 package io.zookit.pipeline.state;
 
 import io.zookit.model.Check;
+import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.limits.MemoryAccount.Priority;
 import io.zookit.pipeline.log.LogGrowthCounter;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the transactions that have been proposed but not yet applied, and limits their number. The limit is a pool of
@@ -21,7 +25,11 @@ public final class OutstandingProposals {
     /** 1/32 of the credits is reserved for expiring sessions and for deleting container and TTL znodes. */
     private static final int REMOVALS_SHARE = 32;
 
+    /** 1/8 of the remaining credits is reserved for connections that have no pending request. */
+    private static final int RESERVE_SHARE = 8;
+
     private final ReplicaState state;
+    private final MemoryAccount memory;
     private final ServerRole role;
     private final int creditsMax;
     private final int requestCreditsMax;
@@ -38,9 +46,11 @@ public final class OutstandingProposals {
      * @param logGrowth counts the transactions and bytes sent to the log
      * @param lastZxid the newest zxid in the recovered log
      */
-    public OutstandingProposals(ServerContext server, int creditsMax, LogGrowthCounter logGrowth, long lastZxid) {
+    public OutstandingProposals(
+            ServerContext server, MemoryAccount memory, int creditsMax, LogGrowthCounter logGrowth, long lastZxid) {
         this.state = server.state();
         this.role = server.role();
+        this.memory = memory;
         this.creditsMax = creditsMax;
         this.requestCreditsMax = creditsMax - creditsMax / REMOVALS_SHARE;
         this.logGrowth = logGrowth;
@@ -48,12 +58,30 @@ public final class OutstandingProposals {
     }
 
     /**
-     * Returns whether a credit is available for a request. Callers check this before each request, so that the log ring
-     * always has a free slot. Always true while there is no leader: no request becomes a transaction then, and the
+     * Returns whether a credit is available, including the reserve. Callers check this before each write, so that the log
+     * ring always has a free slot. Always true while there is no leader: no request becomes a transaction then, and the
      * transactions of the previous role may stay uncommitted for a long time.
      */
     public boolean hasCredit() {
-        return (!paused && proposed.size() + forwarded < requestCreditsMax) || !role.serves();
+        return hasCredit(requestCreditsMax, Priority.SINGLE);
+    }
+
+    /** Returns whether a credit is available to a connection that already has a pending request. */
+    public boolean hasSpareCredit() {
+        return hasCredit(requestCreditsMax - requestCreditsMax / RESERVE_SHARE, Priority.PIPELINED);
+    }
+
+    private boolean hasCredit(int limit, Priority priority) {
+        if (role.forwards()) {
+            // The leader limits its proposals. They must not keep this server's clients from writing.
+            return !paused && forwarded < limit;
+        }
+        return (!paused && proposed.size() + forwarded < limit && memory.admitsProposal(priority)) || !role.serves();
+    }
+
+    /** Returns the number of credits that the leader may give to learners in one cycle: half of the unused ones. */
+    public int creditsForLearners() {
+        return (requestCreditsMax - proposed.size() - forwarded + 1) / 2;
     }
 
     /**
@@ -70,7 +98,7 @@ public final class OutstandingProposals {
      * released.
      */
     public boolean hasCreditForRemoval() {
-        return proposed.size() + forwarded < creditsMax;
+        return proposed.size() + forwarded < creditsMax && memory.admitsProposal(Priority.REMOVAL);
     }
 
     /**
@@ -114,14 +142,46 @@ public final class OutstandingProposals {
     }
 
     /**
-     * Registers a transaction that this server or its leader has proposed.
+     * Registers a transaction that this server has proposed.
      *
      * @param recordBytes the size of its log record
      */
     public void add(InFlight write, int recordBytes) {
+        int ephemerals = write.txn() instanceof Txn.CloseSession && role.leads()
+                ? state.tree().ephemerals(write.header().sessionId()).size()
+                : 0;
+        add(write, recordBytes, TxnBytes.of(write.txn(), recordBytes, ephemerals));
+    }
+
+    /**
+     * Registers a transaction that the leader has proposed. Such a transaction cannot be refused, so only its log record
+     * is kept if memory is short.
+     */
+    public void add(InFlight write, byte[] record) {
+        if (memory.admitsProposal(Priority.PIPELINED)) {
+            add(write, record.length);
+        } else {
+            write.compact(record);
+            add(write, record.length, record.length);
+        }
+    }
+
+    private void add(InFlight write, int recordBytes, long heapBytes) {
         lastZxid = write.header().zxid();
         proposed.add(write);
+        write.heapBytes(heapBytes);
+        memory.chargeProposal(heapBytes);
         logGrowth.add(recordBytes);
+    }
+
+    /** Removes and returns the oldest transaction if it is committed, and returns {@code null} otherwise. */
+    public @Nullable InFlight pollCommitted(long committedZxid) {
+        InFlight oldest = proposed.peek();
+        if (oldest == null || oldest.readyZxid() > committedZxid) {
+            return null;
+        }
+        memory.chargeProposal(-oldest.heapBytes());
+        return proposed.remove();
     }
 
     /** Starts a new epoch when this server becomes the leader. */
@@ -138,7 +198,9 @@ public final class OutstandingProposals {
      */
     public void endEpoch(long loggedZxid) {
         while (!proposed.isEmpty() && proposed.getLast().readyZxid() > loggedZxid) {
-            lose(proposed.removeLast());
+            InFlight write = proposed.removeLast();
+            memory.chargeProposal(-write.heapBytes());
+            lose(write);
         }
         lastZxid = loggedZxid;
         state.pending().clear();
@@ -159,6 +221,7 @@ public final class OutstandingProposals {
 
     /** Resets the queue after a state reload, when no proposal is outstanding. */
     public void restart(long recoveredZxid) {
+        proposed.forEach(write -> memory.chargeProposal(-write.heapBytes()));
         proposed.clear();
         lastZxid = recoveredZxid;
     }

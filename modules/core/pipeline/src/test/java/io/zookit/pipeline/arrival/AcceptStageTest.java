@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.Id;
 import io.zookit.monitoring.LimitViolations;
-import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.Operations;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.limits.BytesInFlight;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.state.ServerRole;
@@ -49,10 +48,19 @@ class AcceptStageTest {
                 new ServerRole(true),
                 ServerClock.system(),
                 options.frameBytesMax(),
-                new BytesInFlight(1, 1),
+                Accounts.unlimited(),
                 violations);
-        ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE);
-        return new AcceptStage(decode, replies, executor, schemes, grants, ServerClock.system(), options, violations);
+        ReplyStage replies = Accounts.replies();
+        return new AcceptStage(
+                decode,
+                replies,
+                executor,
+                schemes,
+                grants,
+                ServerClock.system(),
+                options,
+                Accounts.unlimited(),
+                violations);
     }
 
     @Test

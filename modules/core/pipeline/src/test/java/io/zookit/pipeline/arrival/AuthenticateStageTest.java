@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.lmax.disruptor.EventPoller;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.Id;
-import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.ManualClock;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.arrival.AuthenticateStage.Packet;
@@ -46,7 +46,7 @@ class AuthenticateStageTest {
     private final EventPoller<RequestEvent> poller = ring.newPoller();
     private final BlockingQueue<AuthVerdict> verdicts = new LinkedBlockingQueue<>();
     private final StateExecutor executor = new StateExecutor(this::takeVerdicts, Runnable::run);
-    private final ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE);
+    private final ReplyStage replies = Accounts.replies();
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
     private final CountDownLatch released = new CountDownLatch(1);

@@ -2,7 +2,6 @@ package io.zookit.pipeline.arrival;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.lmax.disruptor.EventPoller;
@@ -12,16 +11,15 @@ import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
-import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ClientConnection.Phase;
-import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.limits.BytesInFlight;
 import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
@@ -50,7 +48,7 @@ public class DecodeStageTest {
     private final LimitViolations violations = new LimitViolations(ServerClock.system());
     private final AuthenticateStage authenticate =
             new AuthenticateStage(ring, executor, Map.of(), List.of(), ServerClock.system(), 1_000, Thread::new);
-    private final BytesInFlight inFlight = new BytesInFlight(Limits.SMALL_REQUEST_BYTES, BYTES_IN_FLIGHT_MAX);
+    private final MemoryAccount memory = Accounts.of(BYTES_IN_FLIGHT_MAX, Long.MAX_VALUE);
     private final DecodeStage decode = new DecodeStage(
             ring,
             new Operations(),
@@ -59,12 +57,11 @@ public class DecodeStageTest {
             new ServerRole(true),
             ServerClock.system(),
             1 << 20,
-            inFlight,
+            memory,
             violations);
     private final JuteWriter bytes = new JuteWriter(64);
     private final SilentConnection transport = new SilentConnection();
-    private final ClientConnection connection =
-            new ClientConnection(1, transport, new ReplyStage(new Statistics(), Long.MAX_VALUE), List.of(), 0);
+    private final ClientConnection connection = new ClientConnection(1, transport, Accounts.replies(), List.of(), 0);
 
     DecodeStageTest() {
         ring.addGatingSequences(poller.getSequence());
@@ -161,8 +158,10 @@ public class DecodeStageTest {
         }
         ByteBuffer received = ByteBuffer.wrap(bytes.toByteArray());
         assertFalse(decode.received(connection, received));
-        assertSame(connection, decode.pausedForRing().poll());
+        assertTrue(connection.isReadingPaused());
         assertEquals(List.of(1, 2, 3, 4), takeAll(new ArrayList<>()));
+        decode.paused().resume();
+        assertEquals(1, transport.timesResumed());
         assertTrue(decode.received(connection, received), "there is room again");
         assertEquals(List.of(5, 6), takeAll(new ArrayList<>()));
     }
@@ -173,17 +172,21 @@ public class DecodeStageTest {
             create(xid, LARGE);
         }
         ByteBuffer received = ByteBuffer.wrap(bytes.toByteArray());
-        assertFalse(decode.received(connection, received), "the third waits: two are more than the limit");
-        assertFalse(inFlight.hasRoom());
         List<Request> held = new ArrayList<>();
-        assertEquals(List.of(1, 2), takeAll(held));
-        assertFalse(decode.received(connection, received), "taken up is not done");
-        inFlight.remove(held.get(0));
-        assertTrue(inFlight.hasRoom());
+        for (int xid = 1; xid <= 2; xid++) {
+            assertFalse(decode.received(connection, received), "one connection gets half of the memory");
+            assertEquals(List.of(xid), takeAll(held));
+            decode.paused().resume();
+            assertTrue(connection.isReadingPaused());
+            release(held.remove(0));
+            decode.paused().resume();
+            assertFalse(connection.isReadingPaused());
+        }
         assertTrue(decode.received(connection, received));
-        assertEquals(List.of(3), takeAll(held));
-        held.subList(1, 3).forEach(inFlight::remove);
-        assertTrue(inFlight.hasRoom());
+    }
+
+    private void release(Request request) {
+        memory.chargeRequest(connection.memory(), -request.heapBytes());
     }
 
     @Test
@@ -201,8 +204,8 @@ public class DecodeStageTest {
         List<Request> held = new ArrayList<>();
         assertEquals(List.of(1), takeAll(held));
         assertTrue(held.get(0).frameBytes() < Limits.SMALL_REQUEST_BYTES);
-        inFlight.remove(held.get(0));
-        assertTrue(inFlight.hasRoom());
+        release(held.get(0));
+        assertEquals(0, memory.clientBytes());
     }
 
     /** Among them are pings, which keep sessions alive. */
@@ -212,10 +215,9 @@ public class DecodeStageTest {
             create(xid, LARGE);
         }
         assertFalse(decode.received(connection, ByteBuffer.wrap(bytes.toByteArray())));
-        assertSame(connection, decode.pausedForMemory().poll());
-        assertEquals(List.of(1, 2), takeAll(new ArrayList<>()));
-        ClientConnection other = new ClientConnection(
-                2, new SilentConnection(), new ReplyStage(new Statistics(), Long.MAX_VALUE), List.of(), 0);
+        assertTrue(connection.isReadingPaused());
+        assertEquals(List.of(1), takeAll(new ArrayList<>()));
+        ClientConnection other = new ClientConnection(2, new SilentConnection(), Accounts.replies(), List.of(), 0);
         other.phase(Phase.OPEN);
         bytes.clear();
         exists(7);

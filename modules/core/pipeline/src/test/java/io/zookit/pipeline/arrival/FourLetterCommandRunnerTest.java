@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.monitoring.FourLetterCommandRunner;
 import io.zookit.monitoring.Machine;
-import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.words.FourLetterCommand;
 import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.monitoring.words.ServerFacts;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.ManualClock;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ReplyStage;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,8 +29,7 @@ class FourLetterCommandRunnerTest {
     private final FourLetterCommandRunner commandRunner = new FourLetterCommandRunner(
             Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, Thread::new);
     private final SilentConnection reader = new SilentConnection();
-    private final ClientConnection connection =
-            new ClientConnection(1, reader, new ReplyStage(new Statistics(), Long.MAX_VALUE), List.of(), 0);
+    private final ClientConnection connection = new ClientConnection(1, reader, Accounts.replies(), List.of(), 0);
 
     @AfterEach
     void stop() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
@@ -49,7 +50,7 @@ class DeniedLoginTest {
     }
 
     private int deny(int xid, boolean saslRequest, boolean needsSasl) {
-        ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE, needsSasl);
+        ReplyStage replies = new ReplyStage(new Statistics(), Accounts.unlimited(), (limit, message) -> {}, needsSasl);
         replies.deny(new ClientConnection(1, new RecordingConnection(), replies, List.of(), 0), xid, saslRequest);
         assertTrue(silent.isClosed());
         answer.flip().getInt();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
-import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
@@ -25,7 +25,7 @@ class ReplyStageTest {
     private static final int CROWD = 5 * ReplyStage.TOUCHED_MAX;
     private static final int REPLY_XID = 7;
 
-    private final ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE);
+    private final ReplyStage replies = Accounts.replies();
     private final List<RecordingConnection> recorders = new ArrayList<>();
     private final List<ClientConnection> crowd = new ArrayList<>();
 

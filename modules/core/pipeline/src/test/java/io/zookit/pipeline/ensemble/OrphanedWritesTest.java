@@ -1,7 +1,6 @@
 package io.zookit.pipeline.ensemble;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,9 +35,9 @@ class OrphanedWritesTest {
     private Client leavesBehind(int xid, String path) {
         Client client = fixture.open();
         Request create = PipelineFixture.request(OpCode.CREATE, xid, PipelineFixture.create(path, false, HELD_BYTES));
-        fixture.inFlight.add(create);
+        fixture.memory.chargeRequest(client.connection.memory(), create.heapBytes());
         fixture.forwarder.forward(client.connection, create);
-        assertFalse(fixture.inFlight.hasRoom());
+        assertTrue(fixture.memory.clientBytes() > HELD_BYTES);
         fixture.lose(client);
         return client;
     }
@@ -56,9 +55,9 @@ class OrphanedWritesTest {
     void capacityIsReleasedWhenTheWritesAreApplied() {
         Client client = leavesBehind(7, "/a");
         arrives(1, client.sessionId(), 6, "/other");
-        assertFalse(fixture.inFlight.hasRoom());
+        assertTrue(fixture.memory.clientBytes() > HELD_BYTES);
         arrives(2, client.sessionId(), 7, "/a");
-        assertTrue(fixture.inFlight.hasRoom());
+        assertEquals(0, fixture.memory.clientBytes());
         assertNotNull(fixture.state.tree().find("/a"));
         assertTrue(fixture.proposals.hasCredit());
     }
@@ -72,16 +71,16 @@ class OrphanedWritesTest {
         for (int xid = 1; xid <= 5_000 && fixture.proposals.hasCredit(); xid++) {
             Request create =
                     PipelineFixture.request(OpCode.CREATE, xid, PipelineFixture.create("/a" + xid, false, HELD_BYTES));
-            fixture.inFlight.add(create);
+            fixture.memory.chargeRequest(client.connection.memory(), create.heapBytes());
             fixture.forwarder.forward(client.connection, create);
             writes++;
         }
         assertTrue(fixture.proposals.hasCredit(), () -> "no credit left");
-        assertFalse(fixture.inFlight.hasRoom());
+        assertTrue(fixture.memory.clientBytes() > HELD_BYTES);
         for (int xid = 1; xid <= writes; xid++) {
             arrives(xid, client.sessionId(), xid, "/a" + xid);
         }
-        assertTrue(fixture.inFlight.hasRoom());
+        assertEquals(0, fixture.memory.clientBytes());
         assertTrue(fixture.proposals.hasCredit());
         assertEquals(writes, fixture.audited.size());
     }
@@ -131,6 +130,6 @@ class OrphanedWritesTest {
         leavesBehind(7, "/a");
         fixture.forwarder.end(fixture.replies);
         fixture.forwarder.clearOrphans();
-        assertTrue(fixture.inFlight.hasRoom());
+        assertEquals(0, fixture.memory.clientBytes());
     }
 }

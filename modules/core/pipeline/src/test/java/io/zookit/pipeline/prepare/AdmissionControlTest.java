@@ -10,7 +10,6 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitViolations;
-import io.zookit.monitoring.Statistics;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.Limit;
 import io.zookit.operation.Operation;
@@ -18,6 +17,7 @@ import io.zookit.operation.Operations;
 import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;
 import io.zookit.operation.UserNames;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.ManualClock;
 import io.zookit.pipeline.NearlyFullStorage;
 import io.zookit.pipeline.SilentConnection;
@@ -57,7 +57,7 @@ class AdmissionControlTest {
     private final RateLimits rates = new RateLimits(
             RateRules.NONE, new UserNames(new AccessControl(Map.of(), true)), new RateReport(violations, line -> {}));
     private final Operations operations = new Operations();
-    private final ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE);
+    private final ReplyStage replies = Accounts.replies();
     private final SilentConnection transport = new SilentConnection();
     private final ClientConnection connection = new ClientConnection(1, transport, replies, List.of(), 0);
 

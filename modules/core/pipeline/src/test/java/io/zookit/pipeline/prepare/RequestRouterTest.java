@@ -56,9 +56,10 @@ class RequestRouterTest {
         fixture.role.become(Role.LOOKING, 0);
         fixture.role.become(next, 2);
         Request write = PipelineFixture.request(OpCode.CLOSE_SESSION, 1, new byte[0]);
-        fixture.inFlight.add(write);
+        fixture.memory.chargeRequest(client.connection.memory(), write.heapBytes());
         route().route(client.connection, write);
         assertTrue(fixture.proposals.queue().isEmpty());
         assertEquals(1, fixture.proposals.lastZxid());
+        assertEquals(0, fixture.memory.clientBytes());
     }
 }

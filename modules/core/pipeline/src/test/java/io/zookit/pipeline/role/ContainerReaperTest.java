@@ -9,6 +9,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.ManualClock;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.log.LogGrowthCounter;
@@ -40,7 +41,7 @@ class ContainerReaperTest {
     private final ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
     private final ServerContext server = new ServerContext(state, leading(), clock, new Statistics());
     private final OutstandingProposals proposals =
-            new OutstandingProposals(server, CREDITS, new LogGrowthCounter(0, 0), 0);
+            new OutstandingProposals(server, Accounts.unlimited(), CREDITS, new LogGrowthCounter(0, 0), 0);
     private final ProposeStage propose =
             new ProposeStage(server, new DeafConsensus(), proposals, true, new RecordRing(RecordRing.BYTES));
     private ContainerReaper reaper = step(10_000, 0);

@@ -2,7 +2,7 @@ package io.zookit.pipeline.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
@@ -10,11 +10,12 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
+import io.zookit.operation.Request;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.ensemble.MoveRecords;
-import io.zookit.pipeline.reply.DeferredRequests;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.spi.consensus.Role;
@@ -23,6 +24,7 @@ import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,12 +32,11 @@ import org.junit.jupiter.api.Test;
 
 /** What is left when a role ends. */
 class RoleTransitionsTest {
-    /** More than may be in flight. */
+
     private static final int HELD_BYTES = 1 << 15;
 
     private final PipelineFixture fixture = new PipelineFixture();
     private final Set<ClientConnection> connections = new HashSet<>();
-    private final DeferredRequests deferredRequests = fixture.deferredRequests;
     private final RoleTransitions transitions = transitions(fixture, connections);
 
     static RoleTransitions transitions(PipelineFixture fixture, Set<ClientConnection> connections) {
@@ -48,7 +49,7 @@ class RoleTransitionsTest {
                 fixture.apply,
                 fixture.proposals,
                 fixture.responses,
-                fixture.deferredRequests,
+                fixture.runQueue,
                 fixture.replies,
                 fixture.sessions,
                 fixture.moves,
@@ -78,7 +79,9 @@ class RoleTransitionsTest {
 
     private void write(Client client, int dataBytes) {
         byte[] body = PipelineFixture.create("/a" + fixture.proposals.lastZxid(), false, dataBytes);
-        fixture.inFlight.add(PipelineFixture.request(OpCode.CREATE, 1, body));
+        fixture.memory.chargeRequest(
+                client.connection.memory(),
+                PipelineFixture.request(OpCode.CREATE, 1, body).heapBytes());
         fixture.write(client, OpCode.CREATE, body);
     }
 
@@ -93,16 +96,14 @@ class RoleTransitionsTest {
         Client there = open();
         write(gone, HELD_BYTES);
         write(there, HELD_BYTES);
-        assertFalse(fixture.inFlight.hasRoom());
+        assertTrue(gone.connection.memory().requestBytes() > HELD_BYTES);
         fixture.lose(gone);
         connections.remove(gone.connection);
         endRole();
         fixture.clock.forward(EnsembleOptions.DEFAULT.leaderWaitMillis());
         transitions.run(fixture.clock.monotonicMillis());
-        assertTrue(fixture.inFlight.hasRoom());
-        fixture.inFlight.add(
-                PipelineFixture.request(OpCode.CREATE, 1, PipelineFixture.create("/a", false, HELD_BYTES)));
-        assertFalse(fixture.inFlight.hasRoom(), "it is given back once");
+        assertEquals(0, gone.connection.memory().requestBytes());
+        assertEquals(0, there.connection.memory().requestBytes());
     }
 
     @Test
@@ -125,7 +126,7 @@ class RoleTransitionsTest {
         assertEquals(1, client.connection.waitingCount());
         begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
         assertEquals(0, client.connection.waitingCount());
-        assertNull(client.connection.deferred());
+        assertTrue(client.connection.queue().isEmpty());
     }
 
     /** The old leader has given it no place in the history, or not made that known: no server will ever carry it out. */
@@ -136,9 +137,7 @@ class RoleTransitionsTest {
         write(client, 0);
         transitions.end(logged, logged, () -> {});
         begin(Role.FOLLOWING, 2, logged);
-        List<OpCode> again = new ArrayList<>();
-        deferredRequests.resumeReady(0, (connection, request) -> again.add(request.code()));
-        assertEquals(List.of(OpCode.CREATE), again);
+        assertRetried(client, OpCode.CREATE);
         assertEquals(0, client.connection.waitingCount());
     }
 
@@ -159,7 +158,7 @@ class RoleTransitionsTest {
         fixture.forwarder.logged(decided, record.toByteArray());
         begin(Role.FOLLOWING, 3, decided);
         assertEquals(0, client.connection.waitingCount());
-        assertNull(client.connection.deferred());
+        assertTrue(client.connection.queue().isEmpty());
         assertTrue(fixture.sessions.owns(client.connection));
     }
 
@@ -216,7 +215,11 @@ class RoleTransitionsTest {
                 client.connection.forwardedWrites().element().request().code());
         begin(Role.FOLLOWING, 2, kept);
         List<OpCode> again = new ArrayList<>();
-        deferredRequests.resumeReady(0, (connection, request) -> again.add(request.code()));
+        RequestQueue queue = client.connection.queue();
+        for (Request first = queue.first(); first != null; first = queue.first()) {
+            again.add(first.code());
+            queue.removeFirst();
+        }
         assertEquals(List.of(OpCode.CREATE, OpCode.CREATE2), again);
     }
 
@@ -232,7 +235,7 @@ class RoleTransitionsTest {
         begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
 
         assertTrue(client.connection.isAbandoned());
-        assertNull(client.connection.deferred(), "its write must not be retried");
+        assertTrue(client.connection.queue().isEmpty(), "its write must not be retried");
         assertTrue(fixture.proposals.hasCredit());
     }
 
@@ -277,9 +280,7 @@ class RoleTransitionsTest {
 
         begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
 
-        List<OpCode> again = new ArrayList<>();
-        deferredRequests.resumeReady(0, (connection, request) -> again.add(request.code()));
-        assertEquals(List.of(OpCode.SYNC), again);
+        assertRetried(client, OpCode.SYNC);
     }
 
     @Test
@@ -324,5 +325,12 @@ class RoleTransitionsTest {
         endRole();
         assertFalse(fixture.proposals.queue().isEmpty());
         assertTrue(fixture.proposals.hasCredit());
+    }
+
+    private void assertRetried(Client client, OpCode code) {
+        assertEquals(1, client.connection.queue().size());
+        assertEquals(
+                code, Objects.requireNonNull(client.connection.queue().first()).code());
+        assertSame(client.connection, fixture.runQueue.beginTurn());
     }
 }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.OpCode;
+import io.zookit.operation.Request;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import java.util.ArrayList;
@@ -32,7 +34,11 @@ class SessionLeasesTest {
 
     /** Returns whether the request has to wait. */
     private boolean waits(Client client, OpCode code) {
-        boolean held = fixture.deferredRequests.deferIfNeeded(client.connection, fixture.receive(code));
+        Request request = fixture.receive(code);
+        boolean held = !client.connection.hasLeaseAt(request.receivedNanos());
+        if (held) {
+            client.connection.queue().add(request);
+        }
         fixture.touch(client);
         return held;
     }
@@ -45,8 +51,15 @@ class SessionLeasesTest {
 
     private List<OpCode> released() {
         List<OpCode> codes = new ArrayList<>();
-        fixture.deferredRequests.resumeReady(
-                fixture.clock.monotonicMillis(), (connection, request) -> codes.add(request.code()));
+        ClientConnection woken;
+        while ((woken = fixture.runQueue.beginTurn()) != null) {
+            Request first;
+            while ((first = woken.queue().first()) != null && woken.hasLeaseAt(first.receivedNanos())) {
+                codes.add(first.code());
+                woken.queue().removeFirst();
+            }
+            fixture.runQueue.endTurn(woken, 0);
+        }
         return codes;
     }
 

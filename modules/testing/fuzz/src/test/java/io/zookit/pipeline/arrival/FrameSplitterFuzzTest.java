@@ -17,7 +17,8 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ClientConnection.Phase;
 import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.limits.BytesInFlight;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.limits.MemoryLimits;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;
@@ -51,6 +52,8 @@ class FrameSplitterFuzzTest {
 
     private final RingBuffer<RequestEvent> ring = RingBuffer.createMultiProducer(RequestEvent::new, 1 << 10);
     private final EventPoller<RequestEvent> poller = ring.newPoller();
+    private final MemoryAccount memory =
+            new MemoryAccount(new MemoryLimits(0, Long.MAX_VALUE, FRAME_BYTES_MAX, Long.MAX_VALUE, false));
     private final StateExecutor executor = new StateExecutor(() -> {}, Runnable::run);
     private final AuthenticateStage authenticate =
             new AuthenticateStage(ring, executor, Map.of(), List.of(), ServerClock.system(), 1_000, Thread::new);
@@ -62,9 +65,9 @@ class FrameSplitterFuzzTest {
             new ServerRole(true),
             ServerClock.system(),
             FRAME_BYTES_MAX,
-            new BytesInFlight(FRAME_BYTES_MAX, Long.MAX_VALUE),
+            memory,
             new LimitViolations(ServerClock.system()));
-    private final ReplyStage replies = new ReplyStage(new Statistics(), Long.MAX_VALUE);
+    private final ReplyStage replies = new ReplyStage(new Statistics(), memory, (limit, message) -> {}, false);
 
     FrameSplitterFuzzTest() {
         ring.addGatingSequences(poller.getSequence());

@@ -119,8 +119,7 @@ final class ServerMistakes {
                                             + "}"))),
             entry(
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
-                    List.of(new Edit(
-                            PIPELINE, "RoleTransitions", "deferredRequests.retry(connection, undecided);", ""))),
+                    List.of(new Edit(PIPELINE, "RoleTransitions", "runQueue.retry(connection, undecided);", ""))),
             entry(
                     Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE,
                     List.of(new Edit(PIPELINE, "SessionMoves", "if (moved) {", "if (false) {"))),
@@ -218,10 +217,7 @@ final class ServerMistakes {
             entry(
                     Mutant.UNREAD_ANSWERS_WITHOUT_COMMON_BOUND,
                     List.of(new Edit(
-                            PIPELINE,
-                            "OutboundBufferTracker",
-                            "return bytes >= bytesMax || copiedInCycle >= CYCLE_BYTES_MAX;",
-                            "return copiedInCycle >= CYCLE_BYTES_MAX;"))),
+                            PIPELINE, "MemoryAccount", "return outputBytes >= outputBytesMax;", "return false;"))),
             entry(
                     Mutant.VERSION_IGNORED,
                     List.of(new Edit(

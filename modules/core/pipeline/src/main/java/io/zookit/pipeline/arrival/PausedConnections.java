@@ -1,0 +1,98 @@
+package io.zookit.pipeline.arrival;
+
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.limits.ConnectionMemory;
+import io.zookit.pipeline.limits.MemoryAccount;
+import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/**
+ * The connections that are not read because the request ring is full or their next request has no memory. Transport
+ * threads add connections, and the state thread resumes them.
+ */
+public final class PausedConnections {
+
+    /** A connection that waits for memory, and the length of its next request. */
+    private record Waiter(ClientConnection connection, int length) {}
+
+    private final MemoryAccount memory;
+
+    /** Connections that got no slot of the ring. They precede those that got some, so that all make progress. */
+    private final Queue<ClientConnection> withoutSlot = new ConcurrentLinkedQueue<>();
+
+    private final Queue<ClientConnection> withSomeSlots = new ConcurrentLinkedQueue<>();
+    private final Queue<Waiter> withoutMemory = new ConcurrentLinkedQueue<>();
+    private boolean starving;
+
+    public PausedConnections(MemoryAccount memory) {
+        this.memory = memory;
+    }
+
+    void awaitSlot(ClientConnection connection, boolean gotSome) {
+        connection.paused(true);
+        (gotSome ? withSomeSlots : withoutSlot).add(connection);
+    }
+
+    /** Records that a connection is not read until there is memory for a request of the given length. */
+    public void awaitMemory(ClientConnection connection, int length) {
+        connection.paused(true);
+        withoutMemory.add(new Waiter(connection, length));
+    }
+
+    /** Resumes the connections that can continue. Call at the end of a cycle, when the ring has been emptied. */
+    public void resume() {
+        resumeAll(withoutSlot);
+        resumeAll(withSomeSlots);
+        starving = false;
+        if (!withoutMemory.isEmpty()) {
+            resumeWithMemory();
+        }
+    }
+
+    private static void resumeAll(Queue<ClientConnection> paused) {
+        for (int left = paused.size(); left > 0; left--) {
+            resume(paused.remove());
+        }
+    }
+
+    private void resumeWithMemory() {
+        long promisedBytes = 0;
+        boolean waits = false;
+        for (Iterator<Waiter> waiters = withoutMemory.iterator(); waiters.hasNext(); ) {
+            Waiter next = waiters.next();
+            ConnectionMemory own = next.connection().memory();
+            // Counting half of the connection's memory again lets it continue with more than a single request.
+            if (next.connection().isClosed()
+                    || memory.admitsRequest(own, next.length(), promisedBytes + own.requestBytes() / 2)) {
+                promisedBytes += next.length();
+                waiters.remove();
+                resume(next.connection());
+            } else {
+                waits |= own.requestBytes() == 0;
+            }
+        }
+        starving = waits && promisedBytes == 0;
+    }
+
+    private static void resume(ClientConnection paused) {
+        paused.paused(false);
+        paused.transport().resumeReading();
+    }
+
+    /** Returns whether a connection that holds no request memory waits for some, and none was resumed last time. */
+    public boolean isStarving() {
+        return starving;
+    }
+
+    /** Returns whether any connection waits for memory. */
+    public boolean anyWaitsForMemory() {
+        return !withoutMemory.isEmpty();
+    }
+
+    /** Calls a consumer for each connection that waits for memory. */
+    public void forEachWaitingForMemory(Consumer<ClientConnection> consumer) {
+        withoutMemory.forEach(waiter -> consumer.accept(waiter.connection()));
+    }
+}

@@ -1,0 +1,126 @@
+package io.zookit.pipeline.cycle;
+
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.arrival.PausedConnections;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.OutboundBufferTracker;
+import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.prepare.StartConditions;
+import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.session.Session;
+import java.util.Comparator;
+
+/**
+ * Looks after the connections that are under backpressure. It continues the work of a client that has read its output,
+ * keeps the session of a paused client alive, and closes a connection only if pausing it has not helped: its client
+ * has stopped reading, or holds the memory that others have long been waiting for.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class SlowClients implements TimedTask {
+
+    /** The polling interval. A transport need not report that a client has read its output. */
+    private static final int CHECK_INTERVAL_MILLIS = 50;
+
+    /** How long other clients wait for memory before a client that holds it is disconnected. */
+    private static final int STARVATION_MILLIS = 5_000;
+
+    /** How long a client without a session may go without reading. */
+    private static final int READ_TIMEOUT_MILLIS = 10_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final OutboundBufferTracker unread;
+    private final PausedConnections paused;
+    private final RunQueue runQueue;
+    private final StartConditions conditions;
+    private final SessionLifecycle sessions;
+    private final LimitListener limits;
+    private long nextCheckMillis = Long.MIN_VALUE;
+    private long memoryGrants;
+    private long shedMillis = NEVER;
+
+    public SlowClients(
+            OutboundBufferTracker unread,
+            PausedConnections paused,
+            RunQueue runQueue,
+            StartConditions conditions,
+            SessionLifecycle sessions,
+            LimitListener limits) {
+        this.unread = unread;
+        this.paused = paused;
+        this.runQueue = runQueue;
+        this.conditions = conditions;
+        this.sessions = sessions;
+        this.limits = limits;
+    }
+
+    @Override
+    public void run(long nowMillis) {
+        ClientConnection next;
+        while ((next = unread.nextDrained()) != null) {
+            poll(next);
+        }
+        if (!hasClients()) {
+            shedMillis = NEVER;
+        } else if (nowMillis >= nextCheckMillis) {
+            nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
+            // The pings of a paused client are not read. On a learner, the leader would otherwise expire its session.
+            paused.forEachWaitingForMemory(sessions::markActive);
+            checkReaders(nowMillis);
+            checkStarvation(nowMillis);
+        }
+    }
+
+    private boolean hasClients() {
+        return unread.hasTrackedClients() || paused.anyWaitsForMemory();
+    }
+
+    private void poll(ClientConnection connection) {
+        unread.poll(connection);
+        runQueue.wake(connection);
+    }
+
+    private void checkReaders(long nowMillis) {
+        boolean othersWait = conditions.anyWaitsForMemory() || paused.isStarving();
+        for (ClientConnection connection : unread.trackedClients()) {
+            poll(connection);
+            Session<ClientConnection> session = connection.session();
+            int timeoutMillis = session == null ? READ_TIMEOUT_MILLIS : session.timeoutMillis();
+            if (unread.isStuck(
+                    connection, nowMillis, othersWait ? Math.min(timeoutMillis, STARVATION_MILLIS) : timeoutMillis)) {
+                close(connection, "the client is not reading its responses");
+            }
+        }
+    }
+
+    private void checkStarvation(long nowMillis) {
+        boolean starving =
+                paused.isStarving() || (conditions.anyWaitsForMemory() && conditions.memoryGrants() == memoryGrants);
+        memoryGrants = conditions.memoryGrants();
+        if (!starving) {
+            shedMillis = NEVER;
+        } else if (shedMillis == NEVER) {
+            shedMillis = nowMillis + STARVATION_MILLIS;
+        } else if (nowMillis >= shedMillis) {
+            // Requests that wait for the disk are no reason to close a connection, so only slow readers are candidates.
+            unread.trackedClients().stream()
+                    .filter(unread::mustReadFirst)
+                    .max(Comparator.comparingLong(
+                            each -> unread.heldBytes(each) + each.memory().requestBytes()))
+                    .ifPresent(largest -> close(largest, "the client reads slowly, and others wait for its memory"));
+        }
+    }
+
+    private void close(ClientConnection connection, String reason) {
+        limits.exceeded(Limit.SLOW_CLIENT, () -> connection.peer().remoteAddress() + " closed: " + reason);
+        unread.abort(connection);
+    }
+
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        return hasClients() ? Math.max(nowMillis, nextCheckMillis) : NEVER;
+    }
+}

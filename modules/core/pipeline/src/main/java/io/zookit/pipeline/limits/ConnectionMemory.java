@@ -1,0 +1,23 @@
+package io.zookit.pipeline.limits;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The requests and identities that the {@link MemoryAccount} has charged to one connection. Thread-safe. */
+public final class ConnectionMemory {
+
+    final AtomicLong requestBytes = new AtomicLong();
+    volatile long identityBytes;
+
+    /** Creates an instance without charges. */
+    public ConnectionMemory() {}
+
+    /** Returns the memory of the requests that have no response yet. */
+    public long requestBytes() {
+        return requestBytes.get();
+    }
+
+    /** Returns the memory of the authenticated identities. */
+    public long identityBytes() {
+        return identityBytes;
+    }
+}

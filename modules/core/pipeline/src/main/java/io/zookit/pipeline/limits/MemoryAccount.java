@@ -1,0 +1,243 @@
+package io.zookit.pipeline.limits;
+
+import io.zookit.monitoring.metrics.Measurements;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Accounts for the heap of a server, and derives all limits on client memory from what is still free.
+ *
+ * <p>The data, the watches and the connections with their identities are <em>resident</em>: they stay until a client
+ * removes them. What they leave of the heap is <em>free</em>, and is shared by three kinds of buffers: requests,
+ * proposals and output. Each kind has its own limit, because a request can be released only if there is memory for its
+ * proposal and its response.
+ *
+ * <p>The methods for connections and for admitting requests are thread-safe. All others are used only by the state
+ * thread.
+ */
+public final class MemoryAccount {
+
+    /** The part of the heap that this account divides. The rest is for caches, the consensus and garbage. */
+    private static final double ACCOUNTED_PART = 13.0 / 16;
+
+    /** Clients may use this part of the heap even if the data exceeds its limit, so that they can delete data. */
+    private static final double FREE_PART_MIN = 3.0 / 32;
+
+    /** The heap of an idle connection, including the state of the transport. */
+    private static final int CONNECTION_BYTES = 2_048;
+
+    /** A request up to this length is always admitted if it is the only one of its connection. */
+    private static final int TINY_REQUEST_BYTES = 256;
+
+    /** Identities up to this size are always admitted. */
+    private static final int ORDINARY_IDENTITY_BYTES = 4_096;
+
+    private static final int PROPOSAL_BYTES_MIN = 1 << 20;
+
+    /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
+    private static final long RESPONSE_BYTES_MAX = 1L << 30;
+
+    /** The kinds of proposals. Each can use memory that the kinds before it cannot. */
+    public enum Priority {
+        /** A write behind other requests of its connection. */
+        PIPELINED(1),
+        /** The only request of its connection. */
+        SINGLE(2),
+        /** The expiry of a session, or the deletion of a container or TTL znode. */
+        REMOVAL(3);
+
+        private final int limitFactor;
+
+        Priority(int limitFactor) {
+            this.limitFactor = limitFactor;
+        }
+    }
+
+    private final AtomicLong connectionBytes = new AtomicLong();
+    private final AtomicLong requestBytes = new AtomicLong();
+    private long identityBytes;
+    private long proposalBytes;
+    private long outputBytes;
+    private long dataBytes;
+    private long watchBytes;
+
+    private volatile MemoryLimits limits;
+    private volatile long connectionBytesMax;
+    private volatile long requestBytesMax;
+    private long outputBytesMax;
+    private long freeBytes;
+
+    public MemoryAccount(MemoryLimits limits) {
+        this.limits = limits;
+        divide();
+    }
+
+    /** Replaces the configured limits. Memory that is above a new limit is released in the ordinary way. */
+    public void limits(MemoryLimits replacement) {
+        limits = replacement;
+        divide();
+    }
+
+    /** Records the current size of the data and the watches, and recalculates the limits. */
+    public void update(long data, long watches) {
+        dataBytes = data;
+        watchBytes = watches;
+        divide();
+    }
+
+    private void divide() {
+        MemoryLimits now = limits;
+        if (now.heapBytes() == 0) {
+            freeBytes = Long.MAX_VALUE / 4;
+            connectionBytesMax = Long.MAX_VALUE;
+        } else {
+            long floor = (long) (now.heapBytes() * FREE_PART_MIN);
+            freeBytes = Math.max(floor, clientBytesMax() - residentClientBytes());
+            connectionBytesMax = Math.max(floor, clientBytesMax() - floor - watchBytes - identityBytes);
+        }
+        requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
+        outputBytesMax = now.scalesOutput() ? Math.min(now.outputBytes(), freeBytes / 3) : now.outputBytes();
+    }
+
+    private long clientBytesMax() {
+        long heap = limits.heapBytes();
+        return Math.max((long) (2 * heap * FREE_PART_MIN), (long) (heap * ACCOUNTED_PART) - dataBytes);
+    }
+
+    private long residentClientBytes() {
+        return watchBytes + connectionBytes.get() + identityBytes;
+    }
+
+    /** Returns by how much the watches and connections exceed what the data leaves; 0 or less if they fit. */
+    public long residentExcessBytes() {
+        return limits.heapBytes() == 0 ? 0 : residentClientBytes() - clientBytesMax();
+    }
+
+    /** Returns all memory that is charged to clients. */
+    public long clientBytes() {
+        return residentClientBytes() + requestBytes.get() + proposalBytes + outputBytes;
+    }
+
+    /** Returns the memory of the data and of all clients. */
+    public long accountedBytes() {
+        return dataBytes + clientBytes();
+    }
+
+    /** Returns the heap that a snapshot in progress may retain. */
+    public long snapshotBytesMax() {
+        return freeBytes / 4;
+    }
+
+    // ---- connections
+
+    /**
+     * Charges a new connection, until its socket is closed. Returns false, without charging it, if it does not fit.
+     *
+     * @param descriptorsMax the file descriptors for all connections
+     */
+    public boolean openConnection(long descriptorsMax) {
+        long bytes = connectionBytes.addAndGet(CONNECTION_BYTES);
+        if (bytes > connectionBytesMax || bytes / CONNECTION_BYTES > descriptorsMax) {
+            closeConnection();
+            return false;
+        }
+        return true;
+    }
+
+    /** Releases the charge of {@link #openConnection}. */
+    public void closeConnection() {
+        connectionBytes.addAndGet(-CONNECTION_BYTES);
+    }
+
+    /** Charges the current size of a connection's identities. Returns false, without a change, if they do not fit. */
+    public boolean chargeIdentities(ConnectionMemory owner, long bytes) {
+        long more = bytes - owner.identityBytes;
+        if (more > 0 && bytes > ORDINARY_IDENTITY_BYTES && identityBytes + more > freeBytes / 8) {
+            return false;
+        }
+        identityBytes += more;
+        owner.identityBytes = bytes;
+        return true;
+    }
+
+    // ---- requests
+
+    /**
+     * Returns whether a connection may decode a request. A connection may use as much as is still unused, so a single
+     * one gets half of the limit, and the largest consumers are paused first.
+     *
+     * @param length the length of the request on the wire
+     * @param promisedBytes memory that is not charged yet, but is to be treated as used
+     */
+    public boolean admitsRequest(ConnectionMemory owner, int length, long promisedBytes) {
+        long own = owner.requestBytes.get();
+        long unused = requestBytesMax - requestBytes.get() - promisedBytes;
+        if (own < unused) {
+            return true;
+        }
+        return own == 0
+                && (length <= TINY_REQUEST_BYTES
+                        || (length <= limits.smallRequestBytes() && -unused < requestBytesMax));
+    }
+
+    /** Charges the memory of a request, or releases it if the number is negative. */
+    public void chargeRequest(ConnectionMemory owner, long bytes) {
+        owner.requestBytes.addAndGet(bytes);
+        requestBytes.addAndGet(bytes);
+    }
+
+    // ---- proposals
+
+    /** Charges the memory of a transaction that is not applied yet, or releases it if the number is negative. */
+    public void chargeProposal(long bytes) {
+        proposalBytes += bytes;
+    }
+
+    /** Returns whether there is memory for another proposal. */
+    public boolean admitsProposal(Priority priority) {
+        return proposalBytes / priority.limitFactor < Math.max(PROPOSAL_BYTES_MIN, requestBytesMax);
+    }
+
+    // ---- output
+
+    /** Charges the memory of responses or events, or releases it if the number is negative. */
+    public void chargeOutput(long bytes) {
+        outputBytes += bytes;
+    }
+
+    /** Returns the memory of unread responses and events, including reservations. */
+    public long outputBytes() {
+        return outputBytes;
+    }
+
+    /** Returns whether the output has reached its limit, so that the clients that hold it must read first. */
+    public boolean isOutputFull() {
+        return outputBytes >= outputBytesMax;
+    }
+
+    /** Returns whether a large response may be built now. One that exceeds the limit waits until little else is held. */
+    public boolean admitsResponse(long bytes) {
+        return outputBytes + bytes <= outputBytesMax || outputBytes <= outputBytesMax / 8;
+    }
+
+    /**
+     * Returns the size of the largest response.
+     *
+     * @param copied whether the response is copied, which takes up to three times its size while it is built
+     */
+    public long responseBytesMax(boolean copied) {
+        return Math.min(RESPONSE_BYTES_MAX, copied ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 2));
+    }
+
+    /**
+     * Returns how much more output fits before connections must be closed; negative if that point has been passed.
+     * Output grows beyond its limit through events and small responses, which cannot always wait.
+     */
+    public long outputHeadroomBytes() {
+        return Math.max(Math.min(outputBytesMax, Long.MAX_VALUE / 2) / 2 * 3, freeBytes / 3 * 2) - outputBytes;
+    }
+
+    /** Adds the metrics of client memory. */
+    public void writeTo(Measurements measurements) {
+        measurements.put("client_memory_bytes", clientBytes());
+    }
+}

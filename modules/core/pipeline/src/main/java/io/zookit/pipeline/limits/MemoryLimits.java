@@ -1,0 +1,14 @@
+package io.zookit.pipeline.limits;
+
+/**
+ * The configured limits within the {@link MemoryAccount}.
+ *
+ * @param heapBytes the maximum heap size, or 0 if no limit depends on it
+ * @param requestBytes the memory for requests that have no response yet ({@code largeRequestMaxBytes})
+ * @param smallRequestBytes the length up to which a request may use the reserve above {@code requestBytes}
+ *     ({@code largeRequestThreshold})
+ * @param outputBytes the memory for unread responses and events ({@code limits.unreadAnswerBytes})
+ * @param scalesOutput whether {@code outputBytes} is a default, which shrinks as the heap fills
+ */
+public record MemoryLimits(
+        long heapBytes, long requestBytes, int smallRequestBytes, long outputBytes, boolean scalesOutput) {}

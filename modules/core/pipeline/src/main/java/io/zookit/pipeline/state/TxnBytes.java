@@ -1,0 +1,37 @@
+package io.zookit.pipeline.state;
+
+import io.zookit.model.Txn;
+
+/** Estimates the heap of a transaction between its proposal and its application. */
+final class TxnBytes {
+
+    /** The heap of one change: its part of the transaction, its entries in the pending tree and its outcome. */
+    private static final int CHANGE_BYTES = 400;
+
+    private static final int ACL_ENTRY_BYTES = 140;
+
+    private TxnBytes() {}
+
+    /**
+     * Returns the heap of a transaction and of its log record.
+     *
+     * @param ephemerals the number of znodes that the transaction deletes by closing their session
+     */
+    static long of(Txn txn, int recordBytes, int ephemerals) {
+        return 2L * recordBytes + objectBytes(txn) + (long) CHANGE_BYTES * ephemerals;
+    }
+
+    private static long objectBytes(Txn txn) {
+        long bytes = CHANGE_BYTES;
+        if (txn instanceof Txn.Create create) {
+            bytes += (long) ACL_ENTRY_BYTES * create.acl().size();
+        } else if (txn instanceof Txn.SetAcl set) {
+            bytes += (long) ACL_ENTRY_BYTES * set.acl().size();
+        } else if (txn instanceof Txn.Multi multi) {
+            for (Txn part : multi.parts()) {
+                bytes += objectBytes(part);
+            }
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,25 @@
+package io.zookit.pipeline;
+
+import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.limits.MemoryLimits;
+
+/** Creates memory accounts, and stages that use one, for tests that do not depend on the heap. */
+public final class Accounts {
+
+    private Accounts() {}
+
+    public static MemoryAccount of(long requestBytes, long outputBytes) {
+        return new MemoryAccount(new MemoryLimits(0, requestBytes, Limits.SMALL_REQUEST_BYTES, outputBytes, false));
+    }
+
+    public static MemoryAccount unlimited() {
+        return of(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    public static ReplyStage replies() {
+        return new ReplyStage(new Statistics(), unlimited(), (limit, message) -> {}, false);
+    }
+}

@@ -1,0 +1,73 @@
+package io.zookit.pipeline.limits;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class MemoryAccountTest {
+    private static final long MEGABYTE = 1 << 20;
+    private static final long HEAP = 256 * MEGABYTE;
+
+    private final MemoryAccount memory = new MemoryAccount(new MemoryLimits(HEAP, 8 * MEGABYTE, 4_096, HEAP / 4, true));
+
+    private ConnectionMemory fill(int length) {
+        ConnectionMemory owner = new ConnectionMemory();
+        while (memory.admitsRequest(owner, length, 0)) {
+            memory.chargeRequest(owner, length);
+        }
+        return owner;
+    }
+
+    @Test
+    void eachConnectionLeavesRequestMemoryForTheNext() {
+        assertEquals(4 * MEGABYTE, fill(1_024).requestBytes());
+        assertEquals(2 * MEGABYTE, fill(1_024).requestBytes());
+    }
+
+    @Test
+    void aFullAccountAdmitsOneSmallRequestForEachConnection() {
+        memory.chargeRequest(new ConnectionMemory(), 8 * MEGABYTE);
+        assertEquals(0, fill(5_000).requestBytes());
+        assertEquals(4_000, fill(4_000).requestBytes());
+        memory.chargeRequest(new ConnectionMemory(), 8 * MEGABYTE);
+        assertEquals(0, fill(4_000).requestBytes());
+        assertEquals(8, fill(8).requestBytes());
+    }
+
+    @Test
+    void longIdentitiesAreRefusedButOrdinaryOnesAreNot() {
+        int admitted = 0;
+        while (memory.chargeIdentities(new ConnectionMemory(), 2 * MEGABYTE)) {
+            admitted++;
+        }
+        assertEquals(13, admitted);
+        assertTrue(memory.chargeIdentities(new ConnectionMemory(), 200));
+    }
+
+    @Test
+    void connectionsAreLimitedByDescriptorsAndByMemory() {
+        assertTrue(memory.openConnection(1));
+        assertFalse(memory.openConnection(1));
+        memory.closeConnection();
+        while (memory.openConnection(Long.MAX_VALUE)) {
+            assertTrue(memory.clientBytes() < HEAP * 3 / 4);
+        }
+    }
+
+    @Test
+    void theLargestResponseShrinksAsTheDataGrowsButNeverToNothing() {
+        assertEquals(HEAP / 4, memory.responseBytesMax(true));
+        memory.update(HEAP / 2, 0);
+        assertTrue(memory.responseBytesMax(true) < HEAP / 8);
+        memory.update(HEAP, HEAP / 4);
+        assertEquals(HEAP / 32, memory.responseBytesMax(true));
+    }
+
+    @Test
+    void aResponseAlwaysFitsAFrame() {
+        memory.limits(new MemoryLimits(1L << 38, MEGABYTE, 1, 1L << 36, true));
+        assertEquals(1L << 30, memory.responseBytesMax(false));
+    }
+}
