@@ -451,7 +451,7 @@ final class StagesBuilder {
                 parts.workers(),
                 fatal);
 
-        StartConditions conditions = conditions(sessions, connection -> roles.isWaitingForLeader());
+        StartConditions conditions = conditions(sessions, roles::waitsForLeader);
         List<TimedTask> backlog = List.of(learnerRequests(leader), slowClients(conditions, sessions), roles);
         List<TimedTask> timers = List.of(
                 leases,

@@ -62,6 +62,10 @@ final class OrphanedWrites {
         return bySession.containsKey(sessionId);
     }
 
+    boolean isEmpty() {
+        return bySession.isEmpty();
+    }
+
     /** Discards all orphaned writes, because the leader will never send back their transactions. */
     void end() {
         bySession.values().forEach(this::forget);

@@ -60,6 +60,7 @@ public final class RequestForwarder {
     private final OrphanedWrites orphans;
     private final ForwardedCxids cxids;
     private final ArrayDeque<InFlight> syncs = new ArrayDeque<>();
+    private @Nullable Runnable afterFirstSync;
 
     /** By session, the zxid of the newest move that is logged and not yet applied. */
     private final Map<Long, Long> loggedMoves = new HashMap<>();
@@ -214,8 +215,25 @@ public final class RequestForwarder {
         }
     }
 
+    /** Starts the first sync of a learner's role, on behalf of this server. The callback is dropped if the role ends. */
+    public void syncFirst(Runnable callback) {
+        afterFirstSync = callback;
+        consensus.forward(new ForwardedRequest(0, 0, OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+    }
+
+    /** Returns whether a closed connection still has writes at the leader. */
+    public boolean hasOrphans() {
+        return !orphans.isEmpty();
+    }
+
     /** Completes the oldest sync. Everything committed before it has been applied. */
     public void synced() {
+        Runnable first = afterFirstSync;
+        if (first != null) {
+            afterFirstSync = null;
+            first.run();
+            return;
+        }
         InFlight oldest = syncs.poll();
         if (oldest != null) {
             oldest.markDecided();
@@ -329,5 +347,6 @@ public final class RequestForwarder {
         opening.clear();
         resuming.clear();
         syncs.clear();
+        afterFirstSync = null;
     }
 }

@@ -40,6 +40,12 @@ import org.slf4j.LoggerFactory;
 public final class RoleTransitions implements TimedTask {
     private static final Logger LOG = LoggerFactory.getLogger(RoleTransitions.class);
 
+    /**
+     * How many times longer than others the connections of local sessions wait for a leader. Their clients would lose
+     * their sessions by trying another member.
+     */
+    private static final int LOCAL_WAIT_FACTOR = 4;
+
     private final ServerRole role;
     private final ServerClock clock;
     private final Set<ClientConnection> connections;
@@ -55,6 +61,7 @@ public final class RoleTransitions implements TimedTask {
     private final ContainerReaper reaper;
     private final ReadOnlyMode readOnly;
     private final LeaderWait wait;
+    private final LeaderWait localWait;
     private final boolean leaderServes;
     private final Summary unavailableMillis = new Summary();
     private long lookingCount;
@@ -63,6 +70,9 @@ public final class RoleTransitions implements TimedTask {
 
     /** Whether the leader of the last role logged session moves. */
     private boolean lastRoleFenced;
+
+    /** Whether the leader of the last role may still execute a request that this server has forwarded. */
+    private boolean requestsInDoubt;
 
     private long sinceMillis;
 
@@ -101,6 +111,7 @@ public final class RoleTransitions implements TimedTask {
         this.reaper = reaper;
         this.readOnly = readOnly;
         this.wait = new LeaderWait(options.leaderWaitMillis());
+        this.localWait = new LeaderWait(LOCAL_WAIT_FACTOR * options.leaderWaitMillis());
         this.leaderServes = options.leaderServes();
         this.sinceMillis = clock.monotonicMillis();
         startLeaderWait(sinceMillis);
@@ -108,6 +119,7 @@ public final class RoleTransitions implements TimedTask {
 
     private void startLeaderWait(long nowMillis) {
         wait.begin(nowMillis);
+        localWait.begin(nowMillis);
         readOnly.startTimer(nowMillis);
     }
 
@@ -140,23 +152,37 @@ public final class RoleTransitions implements TimedTask {
         sinceMillis = nowMillis;
         apply.applyUpTo(committedZxid);
         role.become(next, epoch, previousEpoch.isPresent());
-        if (epoch > lastEpoch) {
-            sessions.local().continueInNewEpoch(nowMillis);
-        } else {
-            sessions.local().end();
-        }
         if (role.leads()) {
             proposals.beginEpoch(epoch);
             lead();
         }
-        wait.end();
-        forwarder.clearOrphans();
-        boolean servesClients = leaderServes || !role.leads();
-        boolean knowsAllMoves = knowsAllMoves(epoch, previousEpoch);
-        resumeClients(connection -> servesClients && (knowsAllMoves || isLocal(connection)));
-        responses.endBarriers();
+        if (epoch > lastEpoch || !requestsInDoubt) {
+            resumeClients(knowsAllMoves(epoch, previousEpoch));
+        } else if (next == Role.FOLLOWING
+                && role.fencesSessions()
+                && sessions.local().exist()) {
+            resumeAfterSync(nowMillis);
+        } else {
+            sessions.local().end();
+            resumeClients(false);
+        }
         lastEpoch = epoch;
         lastRoleFenced = role.fencesSessions();
+    }
+
+    /**
+     * Keeps the local sessions of a follower that has rejoined the same leader. A Zookit leader handles the requests from
+     * the lost connection before any from the new one, so none is in doubt once a sync has completed.
+     */
+    private void resumeAfterSync(long nowMillis) {
+        disconnectClients("this server has rejoined the same leader", connection -> !isLocal(connection));
+        wait.begin(nowMillis);
+        localWait.begin(nowMillis);
+        forwarder.syncFirst(() -> {
+            if (wait.isOn()) {
+                resumeClients(false);
+            }
+        });
     }
 
     /**
@@ -171,16 +197,24 @@ public final class RoleTransitions implements TimedTask {
     }
 
     /**
-     * Keeps the chosen connections if possible, and retries those of their requests that have no transaction in the
-     * log. Closes the other connections.
+     * Ends the wait for a leader. Keeps connections if possible, and retries those of their requests that have no
+     * transaction in the log. Closes the other connections.
+     *
+     * @param keepsGlobal whether the connections of global sessions may be kept
      */
-    private void resumeClients(Predicate<ClientConnection> keep) {
+    private void resumeClients(boolean keepsGlobal) {
+        requestsInDoubt = false;
+        wait.end();
+        localWait.end();
+        forwarder.clearOrphans();
+        sessions.local().continueInNewRole(clock.monotonicMillis());
+        boolean servesClients = leaderServes || !role.leads();
         int clients = 0;
         for (ClientConnection connection : connections) {
             if (connection.session() == null || connection.isAbandoned()) {
                 continue;
             }
-            if (keep.test(connection) && sessions.canRetain(connection)) {
+            if (servesClients && (keepsGlobal || isLocal(connection)) && sessions.canRetain(connection)) {
                 clients++;
                 sessions.retain(connection);
                 retryUndecided(connection);
@@ -188,6 +222,7 @@ public final class RoleTransitions implements TimedTask {
                 disconnect(connection);
             }
         }
+        responses.endBarriers();
         if (clients > 0) {
             LOG.info("Kept {} client connections across the election", clients);
         }
@@ -228,6 +263,9 @@ public final class RoleTransitions implements TimedTask {
     public void end(long committedZxid, long loggedZxid, Runnable ended) {
         apply.applyUpTo(committedZxid);
         role.become(Role.LOOKING, 0);
+        requestsInDoubt |= !proposals.queue().isEmpty()
+                || forwarder.hasOrphans()
+                || connections.stream().anyMatch(each -> each.waitingCount() > 0);
         lookingCount++;
         sinceMillis = clock.monotonicMillis();
         discardProposalsAfter(loggedZxid);
@@ -250,21 +288,35 @@ public final class RoleTransitions implements TimedTask {
         forwarder.discardMovesAfter(zxid);
     }
 
-    /** Returns whether clients are waiting for a leader, in which case their requests stay queued. */
-    public boolean isWaitingForLeader() {
-        return wait.isOn();
+    /** Returns whether the requests of a connection stay queued until there is a leader. */
+    public boolean waitsForLeader(ClientConnection connection) {
+        return wait.isOn() || (localWait.isOn() && isLocal(connection));
     }
 
-    /** Disconnects the clients if the wait for a leader has timed out. */
+    /** Disconnects the clients whose wait for a leader has timed out. */
     @Override
     public void run(long nowMillis) {
-        if (wait.isOver(nowMillis)) {
-            endWait("there has been no leader for " + (nowMillis - sinceMillis) + " ms");
+        if (wait.isOver(nowMillis) && role.serves()) {
+            sessions.local().end();
+            resumeClients(false);
+        } else if (localWait.isOver(nowMillis) || (localWait.isOn() && role.readsOnly())) {
+            endWait(noLeaderSince(nowMillis));
+        } else if (wait.isOver(nowMillis) && sessions.local().exist()) {
+            wait.end();
+            responses.abandon(proposals.queue(), connection -> !isLocal(connection));
+            disconnectClients(noLeaderSince(nowMillis), connection -> !isLocal(connection));
+        } else if (wait.isOver(nowMillis)) {
+            endWait(noLeaderSince(nowMillis));
         }
+    }
+
+    private String noLeaderSince(long nowMillis) {
+        return "there has been no leader for " + (nowMillis - sinceMillis) + " ms";
     }
 
     private void endWait(String reason) {
         wait.end();
+        localWait.end();
         responses.abandon(proposals.queue(), connection -> true);
         forwarder.clearOrphans();
         disconnectClients(reason, connection -> true);
@@ -272,7 +324,7 @@ public final class RoleTransitions implements TimedTask {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return wait.endMillis();
+        return localWait.isOn() && role.readsOnly() ? nowMillis : Math.min(wait.endMillis(), localWait.endMillis());
     }
 
     private void endReadOnly() {

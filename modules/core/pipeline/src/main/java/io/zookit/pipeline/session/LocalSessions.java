@@ -32,15 +32,14 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   open ──► local ──── upgrade ────► upgrading ──── createSession applied ────► global, in ReplicaState.sessions
  *              ▲                          │
- *              └── a later epoch starts ──┘
+ *              └── the next role starts ──┘
  * </pre>
  *
  * <p>A client that reconnects during an upgrade waits here until createSession is applied. The leader may not have
  * received the upgrade yet, and would then report the session as expired.
  *
- * <p>Local sessions survive an election. Once this server serves in a later epoch, each earlier request has either been
- * applied or will never execute. They end if this server rejoins the same leader, which may still execute requests from
- * the lost connection, and when read-only mode ends.
+ * <p>Local sessions survive an election if each of their earlier requests has been applied or will never execute.
+ * {@code RoleTransitions} ends them if it cannot establish that, and when read-only mode ends.
  *
  * <p>A leader treats an unknown session as a learner's local session unless the session id contains the leader's own
  * server id. While local sessions are enabled, a write of an expired session may therefore still be executed, unless
@@ -86,6 +85,11 @@ public final class LocalSessions {
     /** Returns whether new sessions are local. In read-only mode they always are, since there is no leader. */
     public boolean opensLocal() {
         return role.readsOnly() || (!role.isStandalone() && scope != SessionScope.GLOBAL);
+    }
+
+    /** Returns whether this server has a local session. */
+    public boolean exist() {
+        return state.localSessions().size() > 0;
     }
 
     /** Creates a local session. */
@@ -185,8 +189,8 @@ public final class LocalSessions {
         }
     }
 
-    /** Gives each session its full timeout when a later epoch starts, and reverts the upgrades that were not committed. */
-    public void continueInNewEpoch(long nowMillis) {
+    /** Gives each session its full timeout when a role starts, and reverts the upgrades that will never be committed. */
+    public void continueInNewRole(long nowMillis) {
         for (Session<ClientConnection> session : state.localSessions()) {
             if (!session.isLocal()) {
                 session.becomeLocal();

@@ -12,6 +12,7 @@ import io.zookit.model.Txn;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.spi.consensus.Role;
 import java.util.HashSet;
@@ -66,13 +67,62 @@ class LocalSessionsAcrossRolesTest {
         assertNull(fixture.state.findSession(client.sessionId()));
     }
 
-    /** That leader may still execute the writes that it received over the lost connection. */
     @Test
-    void theSessionEndsWhenTheServerRejoinsTheSameLeader() {
+    void anIdleSessionContinuesAtOnceUnderTheSameLeader() {
         loseLeader();
         follow(1);
+        assertTrue(fixture.sessions.owns(client.connection));
+    }
+
+    /** That leader may still execute the writes that it received over the lost connection. */
+    @Test
+    void aPendingWriteIsRetriedWithTheSameLeaderOnlyAfterASync() {
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
+        loseLeader();
+        follow(1);
+        assertEquals(OpCode.SYNC.code(), fixture.consensus.lastForwarded().opCode());
+        assertTrue(transitions.waitsForLeader(client.connection));
+        assertTrue(client.connection.queue().isEmpty());
+        fixture.forwarder.synced();
+        assertTrue(fixture.sessions.owns(client.connection));
+        assertEquals(OpCode.CREATE, client.connection.queue().first().code());
+    }
+
+    @Test
+    void theSessionEndsIfThatSyncTimesOut() {
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
+        loseLeader();
+        follow(1);
+        waitForLeader(1);
+        fixture.forwarder.synced();
         assertTrue(client.transport.isClosed());
         assertEquals(0, fixture.state.localSessions().size());
+    }
+
+    /** The write may still be on its way through another observer master. */
+    @Test
+    void anObserverWithAPendingWriteEndsItsSessionsUnderTheSameLeader() {
+        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
+        loseLeader();
+        transitions.begin(Role.OBSERVING, 1, 0, OptionalLong.of(0));
+        assertTrue(client.transport.isClosed());
+        assertEquals(0, fixture.state.localSessions().size());
+    }
+
+    @Test
+    void theConnectionWaitsLongerForALeaderThanOthers() {
+        loseLeader();
+        waitForLeader(1);
+        assertTrue(transitions.waitsForLeader(client.connection));
+        assertFalse(transitions.waitsForLeader(new Client().connection));
+        waitForLeader(3);
+        assertTrue(client.transport.isClosed());
+        assertNotNull(fixture.state.findSession(client.sessionId()));
+    }
+
+    private void waitForLeader(int periods) {
+        fixture.clock.forward((long) periods * EnsembleOptions.DEFAULT.leaderWaitMillis());
+        transitions.run(fixture.clock.monotonicMillis());
     }
 
     @ParameterizedTest
@@ -86,6 +136,7 @@ class LocalSessionsAcrossRolesTest {
         loseLeader();
         transitions.discardProposalsAfter(0);
         follow(nextEpoch);
+        fixture.forwarder.synced();
         assertEquals(0, resumed.connection.waitingCount());
         fixture.commitFromLeader(0, 0, new Txn.Rejected(ErrorCode.NO_NODE.code()));
     }

@@ -110,10 +110,10 @@ class RoleTransitionsTest {
     void clientStaysConnectedInTheNextRole() {
         Client client = open();
         endRole();
-        assertTrue(transitions.isWaitingForLeader());
+        assertTrue(transitions.waitsForLeader(new Client().connection));
         assertFalse(fixture.sessions.owns(client.connection));
         begin(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
-        assertFalse(transitions.isWaitingForLeader());
+        assertFalse(transitions.waitsForLeader(new Client().connection));
         assertFalse(client.transport.isClosed());
         assertTrue(fixture.sessions.owns(client.connection));
     }
@@ -293,7 +293,7 @@ class RoleTransitionsTest {
         fixture.clock.forward(1);
         transitions.run(fixture.clock.monotonicMillis());
         assertTrue(idle.connection.isAbandoned());
-        assertFalse(transitions.isWaitingForLeader(), "its requests are taken up, and dropped");
+        assertFalse(transitions.waitsForLeader(new Client().connection), "its requests are taken up, and dropped");
     }
 
     /** A snapshot of the leader's replaces it: no event tells of what happened in between. */
@@ -303,7 +303,7 @@ class RoleTransitionsTest {
         endRole();
         transitions.prepareForReload();
         assertTrue(idle.connection.isAbandoned());
-        assertTrue(transitions.isWaitingForLeader(), "new clients wait for the role");
+        assertTrue(transitions.waitsForLeader(new Client().connection), "new clients wait for the role");
     }
 
     @Test
