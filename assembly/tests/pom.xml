@@ -25,6 +25,8 @@
         <!-- How often ensemble members are killed or paused, and how often the network is partitioned. -->
         <zookit.ensembleKills>20</zookit.ensembleKills>
         <zookit.partitions>5</zookit.partitions>
+        <!-- The number of random schedules that the fault suite runs besides its fixed ones. -->
+        <zookit.faults.freshSeeds>0</zookit.faults.freshSeeds>
     </properties>
 
     <dependencies>
@@ -241,6 +243,7 @@
                         <zookit.mode>offline=${settings.offline}</zookit.mode>
                         <zookit.ensembleKills>${zookit.ensembleKills}</zookit.ensembleKills>
                         <zookit.partitions>${zookit.partitions}</zookit.partitions>
+                        <zookit.faults.freshSeeds>${zookit.faults.freshSeeds}</zookit.faults.freshSeeds>
                         <!-- Long runs create child lists that exceed the default buffer limit of Apache's client. -->
                         <jute.maxbuffer>16777216</jute.maxbuffer>
                     </systemPropertyVariables>
@@ -258,6 +261,36 @@
     </build>
 
     <profiles>
+        <!-- faults.sh: writes the class path of the fault suite to a file. -->
+        <profile>
+            <id>faults</id>
+            <activation>
+                <property>
+                    <name>faults</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>faults-class-path</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>build-classpath</goal>
+                                </goals>
+                                <configuration>
+                                    <includeTypes>jar</includeTypes>
+                                    <outputFile>${project.build.directory}/faults.classpath</outputFile>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- mvn verify -Psoak -pl assembly/tests -am -->
         <profile>
             <id>soak</id>
@@ -265,6 +298,7 @@
                 <zookit.moving.znodes>200000</zookit.moving.znodes>
                 <zookit.ensembleKills>200</zookit.ensembleKills>
                 <zookit.partitions>50</zookit.partitions>
+                <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
             </properties>
         </profile>
     </profiles>

@@ -5,6 +5,9 @@ set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)"
 root="$(cd "$here/../../.." && pwd -P)"
+if [ "${1:-}" = --availability ]; then
+  exec "$root/assembly/tests/faults.sh" --compare "${@:2}"
+fi
 zookit="$root/assembly/target/zookit"
 build=no
 help=no

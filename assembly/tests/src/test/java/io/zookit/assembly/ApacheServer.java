@@ -31,17 +31,22 @@ final class ApacheServer implements AutoCloseable {
 
     /** The same with a log, which other servers do without. */
     static ApacheServer startLogging(Path directory, Path logback, String... configuration) {
-        String logging = Distribution.list(Distribution.built().lib()).stream()
+        return start(directory, logOptions(logback.toString()), logbackJars(), configuration);
+    }
+
+    /** Returns the Java options that make a server log with this Logback configuration, a file or a resource. */
+    static List<String> logOptions(String configuration) {
+        return List.of(
+                "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider",
+                "-Dlogback.configurationFile=" + configuration);
+    }
+
+    /** Returns the class path prefix that {@link #logOptions} needs. */
+    static String logbackJars() {
+        return Distribution.list(Distribution.built().lib()).stream()
                 .map(Path::toString)
                 .filter(jar -> jar.contains("logback-"))
                 .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator));
-        return start(
-                directory,
-                List.of(
-                        "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider",
-                        "-Dlogback.configurationFile=" + logback),
-                logging,
-                configuration);
     }
 
     /** A server of an older version, whose jars the build has put below {@code target/apache}. */
@@ -55,6 +60,19 @@ final class ApacheServer implements AutoCloseable {
     private static ApacheServer start(Path directory, List<String> options, String classPath, String... configuration) {
         int port = Server.freePort();
         Path file = Server.writeConfiguration(directory, port, configuration);
+        Running running = Running.start(directory, Map.of(), command(options, classPath, file));
+        ApacheServer server = new ApacheServer(port, running);
+        server.awaitServing();
+        return server;
+    }
+
+    /**
+     * Returns the command that starts a server.
+     *
+     * @param options Java options, which override the defaults
+     * @param classPath a prefix for the class path of the tests
+     */
+    static List<String> command(List<String> options, String classPath, Path configuration) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-Xmx512m",
@@ -66,11 +84,8 @@ final class ApacheServer implements AutoCloseable {
                 "-cp",
                 classPath + System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                file.toString()));
-        Running running = Running.start(directory, Map.of(), command);
-        ApacheServer server = new ApacheServer(port, running);
-        server.awaitServing();
-        return server;
+                configuration.toString()));
+        return command;
     }
 
     /** It does not say when it is ready, so it is asked until it answers; a question that comes too early it leaves open. */

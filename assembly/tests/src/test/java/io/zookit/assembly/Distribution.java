@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +18,17 @@ import java.util.stream.Stream;
 record Distribution(Path directory) {
     /** The one that the build has just made. */
     static Distribution built() {
-        Path directory = Path.of(System.getProperty("zookit.distribution")).toAbsolutePath();
+        return at(System.getProperty("zookit.distribution"));
+    }
+
+    /** Returns the second distribution for mixed ensembles, if the property {@code zookit.otherDistribution} names one. */
+    static Optional<Distribution> other() {
+        return Optional.ofNullable(System.getProperty("zookit.otherDistribution"))
+                .map(Distribution::at);
+    }
+
+    private static Distribution at(String path) {
+        Path directory = Path.of(path).toAbsolutePath();
         if (!Files.isDirectory(directory.resolve("bin"))) {
             throw new IllegalStateException(directory + " holds no distribution: run mvn package first");
         }
@@ -57,6 +69,15 @@ record Distribution(Path directory) {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes a directory with its contents. */
+    static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
         }
     }
 

@@ -13,14 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** Servers that know each other, each a process of its own. */
 final class Ensemble implements AutoCloseable {
-    /** Short ticks, so that no test has to wait long for a server that stands still. */
-    private static final List<String> TIMES =
-            List.of("tickTime=400", "initLimit=50", "syncLimit=10", "maxSessionTimeout=60000");
-
     private static final List<String> STOCK =
             List.of("4lw.commands.whitelist=*", "extendedTypesEnabled=true", "admin.enableServer=false");
 
@@ -28,7 +25,8 @@ final class Ensemble implements AutoCloseable {
     private final Set<Integer> observers = new HashSet<>();
     private final Map<String, Link> links = new HashMap<>();
     private final List<String> more = new ArrayList<>();
-    private String host = "127.0.0.1";
+    private Timing timing = Timing.CHECK;
+    private IntFunction<String> hosts = id -> "127.0.0.1";
 
     private Ensemble() {}
 
@@ -56,6 +54,12 @@ final class Ensemble implements AutoCloseable {
         return this;
     }
 
+    /** Sets the tick and the limits of every member. */
+    Ensemble with(Timing other) {
+        timing = other;
+        return this;
+    }
+
     /** Options of Java for every member. */
     Ensemble started(String... options) {
         members.forEach(member -> member.startsWith(List.of(options)));
@@ -64,7 +68,13 @@ final class Ensemble implements AutoCloseable {
 
     /** Where the members are for each other, an address of this machine. */
     Ensemble at(String address) {
-        host = address;
+        hosts = id -> address;
+        return this;
+    }
+
+    /** Gives each member its own loopback address, so that all can use the same observer master port. Call before {@link #linked}. */
+    Ensemble atSeparateAddresses() {
+        hosts = id -> "127.0.0." + id;
         return this;
     }
 
@@ -79,8 +89,9 @@ final class Ensemble implements AutoCloseable {
         for (Member from : members) {
             for (Member to : members) {
                 if (from != to) {
-                    links.put(from.id() + ">" + to.id() + " quorum", Link.to(to.quorumPort()));
-                    links.put(from.id() + ">" + to.id() + " election", Link.to(to.electionPort()));
+                    links.put(from.id() + ">" + to.id() + " quorum", Link.to(hosts.apply(to.id()), to.quorumPort()));
+                    links.put(
+                            from.id() + ">" + to.id() + " election", Link.to(hosts.apply(to.id()), to.electionPort()));
                 }
             }
         }
@@ -97,7 +108,7 @@ final class Ensemble implements AutoCloseable {
 
     /** The lines of a member's configuration that say who belongs to the ensemble. */
     List<String> lines(Member self) {
-        List<String> lines = new ArrayList<>(TIMES);
+        List<String> lines = new ArrayList<>(timing.lines());
         lines.addAll(STOCK);
         for (Member member : members) {
             String way = self.id() + ">" + member.id();
@@ -110,7 +121,7 @@ final class Ensemble implements AutoCloseable {
             lines.add("server.%d=%s:%d:%d%s"
                     .formatted(
                             member.id(),
-                            host,
+                            hosts.apply(member.id()),
                             quorumPort,
                             electionPort,
                             observers.contains(member.id()) ? ":observer" : ""));
@@ -268,6 +279,11 @@ final class Ensemble implements AutoCloseable {
         between(one, other).forEach(Link::cut);
     }
 
+    /** Delays all messages between two servers. */
+    void delay(int one, int other, long millis) {
+        between(one, other).forEach(link -> link.delay(millis));
+    }
+
     /** Nothing one server says reaches another one, and none is told. */
     void silence(int from, int to) {
         links.forEach((name, link) -> {
@@ -286,9 +302,7 @@ final class Ensemble implements AutoCloseable {
 
     /** Checks that all servers show the same, and that nothing of a ledger is missing anywhere. */
     void assertHolds(Ledger ledger, String where) throws Exception {
-        awaitAll();
-        Map<String, String> tree = Trees.assertEqual(this);
-        assertInStep(where);
+        Map<String, String> tree = assertConsistent(where);
         assertTrue(tree.size() > ledger.acknowledged(), where);
         for (Member member : members) {
             if (member.serves()) {
@@ -297,6 +311,14 @@ final class Ensemble implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Checks that all servers have the same tree, and returns it. */
+    Map<String, String> assertConsistent(String where) throws Exception {
+        awaitAll();
+        Map<String, String> tree = Trees.assertEqual(this);
+        assertInStep(where);
+        return tree;
     }
 
     /** Checks that no server of ours has seen its tree come apart from the leader's. Apache's records wrong digests at times. */

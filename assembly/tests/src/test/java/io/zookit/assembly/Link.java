@@ -34,8 +34,13 @@ final class Link implements AutoCloseable {
     }
 
     static Link to(int port) {
+        return to("127.0.0.1", port);
+    }
+
+    /** Creates a link that listens on the same local address as its target. */
+    static Link to(String host, int port) {
         try {
-            Link link = new Link(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), port);
+            Link link = new Link(new ServerSocket(0, 50, InetAddress.getByName(host)), port);
             link.run(link::acceptAll);
             return link;
         } catch (IOException e) {
@@ -61,6 +66,12 @@ final class Link implements AutoCloseable {
         back.passes(passes);
     }
 
+    /** Delays each chunk of bytes, in both directions. */
+    void delay(long millis) {
+        there.delayMillis = millis;
+        back.delayMillis = millis;
+    }
+
     /** Breaks all connections and lets none through. */
     synchronized void cut() {
         cut = true;
@@ -70,6 +81,7 @@ final class Link implements AutoCloseable {
     /** Everything passes again. */
     synchronized void heal() {
         cut = false;
+        delay(0);
         there.passes(true);
         back.passes(true);
     }
@@ -119,7 +131,7 @@ final class Link implements AutoCloseable {
             return false;
         }
         try {
-            Socket to = new Socket(InetAddress.getLoopbackAddress(), target);
+            Socket to = new Socket(listener.getInetAddress(), target);
             to.setTcpNoDelay(true);
             from.setTcpNoDelay(true);
             sockets.removeIf(Socket::isClosed);
@@ -139,6 +151,7 @@ final class Link implements AutoCloseable {
             InputStream input = from.getInputStream();
             byte[] bytes = new byte[BYTES];
             for (int count = input.read(bytes); count >= 0; count = input.read(bytes)) {
+                TimeUnit.MILLISECONDS.sleep(way.delayMillis);
                 way.await();
                 to.getOutputStream().write(bytes, 0, count);
             }
@@ -180,6 +193,7 @@ final class Link implements AutoCloseable {
     /** One direction. */
     private static final class Way {
         private boolean passes = true;
+        private volatile long delayMillis;
 
         synchronized void passes(boolean now) {
             passes = now;

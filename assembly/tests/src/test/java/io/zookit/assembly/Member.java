@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,7 +26,6 @@ final class Member implements AutoCloseable {
         APACHE
     }
 
-    private final Distribution distribution;
     private final int id;
     private final Path directory;
     private final int clientPort = Server.freePort();
@@ -34,7 +33,11 @@ final class Member implements AutoCloseable {
     private final int electionPort = Server.freePort();
     private volatile Kind kind;
     private List<String> options = List.of();
+    private Distribution distribution;
+    private Map<String, String> environment = Map.of();
+    private boolean apacheLogs;
     private boolean paused;
+    private boolean stopped;
     private Running running;
     /** What earlier processes have said. */
     private String past = "";
@@ -92,6 +95,11 @@ final class Member implements AutoCloseable {
         return running != null && running.lives();
     }
 
+    /** Returns whether the process has ended although no test has stopped or killed it. */
+    boolean exitedByItself() {
+        return running != null && !stopped && !running.lives();
+    }
+
     boolean isPaused() {
         return paused;
     }
@@ -99,6 +107,21 @@ final class Member implements AutoCloseable {
     /** The next process has these options of Java. */
     void startsWith(List<String> more) {
         options = more;
+    }
+
+    /** Sets additional environment variables for the next process. */
+    void environment(Map<String, String> variables) {
+        environment = variables;
+    }
+
+    /** Sets the distribution of the next Zookit process. */
+    void runs(Distribution other) {
+        distribution = other;
+    }
+
+    /** Makes an Apache ZooKeeper process write a log, which it otherwise omits to save time. */
+    void enableApacheLog() {
+        apacheLogs = true;
     }
 
     /** The next process is one of this kind. */
@@ -131,34 +154,26 @@ final class Member implements AutoCloseable {
         past = text();
         running = kind == Kind.OURS ? ours(file) : apache(file);
         paused = false;
+        stopped = false;
     }
 
     private Running ours(Path file) {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put("ZOO_LOG_DIR", directory.resolve("logs").toString());
+        variables.put(
+                "SERVER_JVMFLAGS", "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 " + String.join(" ", options));
         return Running.start(
-                directory,
-                Map.of(
-                        "ZOO_LOG_DIR",
-                        directory.resolve("logs").toString(),
-                        "SERVER_JVMFLAGS",
-                        "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 " + String.join(" ", options)),
-                List.of(distribution.script().toString(), "start-foreground", file.toString()));
+                directory, variables, List.of(distribution.script().toString(), "start-foreground", file.toString()));
     }
 
     private Running apache(Path file) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dzookeeper.admin.enableServer=false",
-                "-Dzookeeper.extendedTypesEnabled=true"));
-        command.addAll(options);
-        command.addAll(List.of(
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                file.toString()));
-        return Running.start(directory, Map.of(), command);
+        List<String> all = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC"));
+        if (apacheLogs) {
+            all.addAll(ApacheServer.logOptions("io/zookit/assembly/apache-logback.xml"));
+        }
+        all.addAll(options);
+        return Running.start(
+                directory, environment, ApacheServer.command(all, apacheLogs ? ApacheServer.logbackJars() : "", file));
     }
 
     /** What it says it is: {@code leader}, {@code follower}, {@code observer}; empty when it does not serve. */
@@ -192,12 +207,14 @@ final class Member implements AutoCloseable {
 
     /** The signal of {@code kill -9}, and its effect. */
     void kill() throws InterruptedException {
+        stopped = true;
         running.kill();
         paused = false;
     }
 
     /** Ends it in order. */
     void end() throws InterruptedException {
+        stopped = true;
         running.terminate();
         running.exitCode();
     }
@@ -221,13 +238,15 @@ final class Member implements AutoCloseable {
         }
     }
 
+    /** Deletes the stored data, except for {@code myid}. */
+    void wipeKeepingId() throws IOException {
+        wipe();
+        Files.writeString(Files.createDirectories(data()).resolve("myid"), Integer.toString(id));
+    }
+
     /** Takes away everything it has stored. */
     void wipe() throws IOException {
-        try (Stream<Path> files = Files.walk(data())) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Distribution.delete(data());
     }
 
     /** Waits until a text stands in a file of its data. */

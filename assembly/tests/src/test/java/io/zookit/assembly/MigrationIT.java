@@ -35,11 +35,11 @@ class MigrationIT {
                         .startAll()
                         .filled("/everything", 200);
                 Ledger ledger = Ledger.start(ensemble.connectString(), CLIENTS);
-                Histories histories = Histories.start(ensemble, CLIENTS, 1)) {
+                Workload workload = Workload.start(ensemble, Timing.CHECK, false, 1)) {
             for (int id = 1; id <= 3; id++) {
                 ledger.awaitMore(200, ensemble);
                 exchange(ensemble, id, OURS);
-                histories.nextRound();
+                workload.awaitWrites(ensemble.members());
             }
             ledger.awaitMore(200, ensemble);
             assertTrue(ensemble.members().stream().allMatch(member -> member.kind() == OURS));
@@ -52,11 +52,11 @@ class MigrationIT {
             for (int id = 1; id <= 3; id++) {
                 ledger.awaitMore(200, ensemble);
                 exchange(ensemble, id, APACHE);
-                histories.nextRound();
+                workload.awaitWrites(ensemble.members());
             }
             ledger.awaitMore(200, ensemble);
             ledger.stop(ensemble);
-            histories.stopAndCheck("there and back");
+            workload.stopAndCheck();
             ensemble.assertHolds(ledger, "there and back");
         }
     }

@@ -1,12 +1,13 @@
 package io.zookit.assembly;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Waits for what other processes do, within a bound that is only there to end a test that hangs. */
 final class Waiting {
-    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(3);
+    private static final Duration LONGEST = Duration.ofMinutes(3);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private Waiting() {}
@@ -17,7 +18,11 @@ final class Waiting {
     }
 
     static void until(Condition condition, Supplier<String> what) throws Exception {
-        long deadline = System.nanoTime() + LONGEST_NANOS;
+        until(LONGEST, condition, what);
+    }
+
+    static void until(Duration longest, Condition condition, Supplier<String> what) throws Exception {
+        long deadline = System.nanoTime() + longest.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("in vain waited until " + what.get());

@@ -1,0 +1,144 @@
+package io.zookit.assembly;
+
+import static io.zookit.assembly.FaultSchedule.Software.BUILD;
+
+import io.zookit.assembly.Fault.Kind;
+import io.zookit.assembly.Fault.Target;
+import io.zookit.assembly.FaultSchedule.Option;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.function.ToLongFunction;
+
+/** Runs schedules both as planned and on an ensemble of only Apache ZooKeeper members, and tabulates the {@link Disruption} of each kind of fault. */
+final class AvailabilityComparison {
+    private static final int SHORT_MILLIS = 1_500;
+    private static final int MEDIUM_MILLIS = 5_000;
+    private static final int LONG_MILLIS = Timing.COMPARISON.longFaultMillis();
+
+    /** The disruptions of one step on both ensembles. */
+    record Row(String fault, Disruption zookit, Disruption apache) {}
+
+    private AvailabilityComparison() {}
+
+    /** Returns the schedules for the table in {@code docs/testing.md}. */
+    static List<FaultSchedule> standardSchedules() {
+        FaultSchedule three = FaultSchedule.of(BUILD, BUILD, BUILD).with(Timing.COMPARISON);
+        return List.of(
+                three.with(List.of(
+                        step(Kind.KILL, Target.LEADER, MEDIUM_MILLIS),
+                        step(Kind.KILL, Target.FOLLOWER, MEDIUM_MILLIS),
+                        step(Kind.KILL, Target.ALL, SHORT_MILLIS),
+                        step(Kind.PAUSE, Target.LEADER, SHORT_MILLIS),
+                        step(Kind.PAUSE, Target.LEADER, LONG_MILLIS),
+                        step(Kind.PAUSE, Target.FOLLOWER, LONG_MILLIS))),
+                three.with(Option.LINKS)
+                        .with(List.of(
+                                step(Kind.SILENCE, Target.LEADER, LONG_MILLIS),
+                                step(Kind.SILENCE_OUTBOUND, Target.LEADER, LONG_MILLIS),
+                                step(Kind.SILENCE_INBOUND, Target.LEADER, LONG_MILLIS),
+                                step(Kind.SILENCE, Target.FOLLOWER, LONG_MILLIS),
+                                step(Kind.DELAY, Target.ALL, MEDIUM_MILLIS))),
+                three.with(List.of(
+                        step(Kind.SLOW_DISK, Target.LEADER, LONG_MILLIS),
+                        step(Kind.SLOW_DISK, Target.ALL, LONG_MILLIS),
+                        step(Kind.STALLED_DISK, Target.LEADER, LONG_MILLIS),
+                        step(Kind.STALLED_DISK, Target.FOLLOWER, LONG_MILLIS),
+                        step(Kind.STALLED_DISK, Target.ALL, LONG_MILLIS))),
+                three.with(Option.RECONFIGURATION)
+                        .with(List.of(
+                                step(Kind.TRANSFER, Target.LEADER, SHORT_MILLIS),
+                                step(Kind.DRAIN, Target.FOLLOWER, MEDIUM_MILLIS),
+                                step(Kind.RECONFIGURATION, Target.FOLLOWER, MEDIUM_MILLIS),
+                                step(Kind.RECONFIGURATION, Target.LEADER, MEDIUM_MILLIS))),
+                three.with(Option.LOCAL_SESSIONS)
+                        .with(List.of(
+                                step(Kind.PAUSE, Target.LEADER, SHORT_MILLIS),
+                                step(Kind.KILL, Target.LEADER, MEDIUM_MILLIS),
+                                step(Kind.TRANSFER, Target.LEADER, SHORT_MILLIS))));
+    }
+
+    private static FaultStep step(Kind kind, Target target, int millis) {
+        return FaultStep.lasting(millis, new Fault(kind, target));
+    }
+
+    /** Returns the schedule of a seed with the timing of a comparison, in which each fault lasts equally long on both ensembles. */
+    static FaultSchedule schedule(long seed) {
+        FaultSchedule schedule = FaultSuite.schedule(seed);
+        List<FaultStep> steps = schedule.steps().stream()
+                .map(step -> new FaultStep(step.faults(), step.awaitsProgress() ? LONG_MILLIS : SHORT_MILLIS, false))
+                .toList();
+        return schedule.with(Timing.COMPARISON).with(steps);
+    }
+
+    /**
+     * Runs a schedule on both ensembles at the same time, so that other load on the machine affects both alike.
+     *
+     * @param command the command that repeats the comparison
+     */
+    static List<Row> compare(FaultSchedule schedule, String command) throws Exception {
+        FutureTask<List<Disruption>> apache = new FutureTask<>(() -> measure("apache", schedule.onApache(), command));
+        Thread thread = new Thread(apache, "comparison on Apache ZooKeeper");
+        thread.start();
+        List<Disruption> zookit;
+        try {
+            zookit = measure("zookit", schedule, command);
+        } finally {
+            thread.join();
+        }
+        List<Row> rows = new ArrayList<>();
+        for (int i = 0; i < zookit.size(); i++) {
+            FaultStep step = schedule.steps().get(i);
+            String title = step.title() + ", " + seconds(step.millis()).replace(".0", "") + " s"
+                    + (schedule.has(Option.LOCAL_SESSIONS) ? ", with local sessions" : "");
+            rows.add(new Row(title, zookit.get(i), apache.get().get(i)));
+        }
+        return rows;
+    }
+
+    private static List<Disruption> measure(String name, FaultSchedule schedule, String command) throws Exception {
+        return FaultSuite.run("comparison-" + name, command, schedule, run -> {
+            run.start();
+            return run.executeSchedule();
+        });
+    }
+
+    /** Returns a Markdown table with one line for each kind of fault. Each cell has the medians of Zookit and of Apache ZooKeeper. */
+    static String table(List<Row> rows) {
+        Map<String, List<Row>> byFault = new LinkedHashMap<>();
+        rows.forEach(row -> byFault.computeIfAbsent(row.fault(), unused -> new ArrayList<>())
+                .add(row));
+        StringBuilder table = new StringBuilder("""
+                | fault (Zookit / Apache) | lost sessions | disconnects | failed requests | longest pause (s) |
+                | --- | --- | --- | --- | --- |
+                """);
+        byFault.forEach((fault, same) -> {
+            List<Disruption> zookit = same.stream().map(Row::zookit).toList();
+            List<Disruption> apache = same.stream().map(Row::apache).toList();
+            table.append("| ").append(fault);
+            for (ToLongFunction<Disruption> count : List.<ToLongFunction<Disruption>>of(
+                    each -> each.lostSessions().size(),
+                    each -> each.disconnects().size(),
+                    Disruption::failedRequests)) {
+                table.append(" | %d / %d".formatted(median(zookit, count), median(apache, count)));
+            }
+            table.append(" | %s / %s |\n"
+                    .formatted(
+                            seconds(median(zookit, Disruption::longestPauseMillis)),
+                            seconds(median(apache, Disruption::longestPauseMillis))));
+        });
+        return table.toString();
+    }
+
+    /** Returns the median, or the greater of the two middle values. */
+    private static long median(List<Disruption> disruptions, ToLongFunction<Disruption> figure) {
+        return disruptions.stream().mapToLong(figure).sorted().toArray()[disruptions.size() / 2];
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.1f", millis / 1000.0);
+    }
+}

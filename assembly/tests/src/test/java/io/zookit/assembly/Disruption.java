@@ -1,0 +1,40 @@
+package io.zookit.assembly;
+
+import java.util.List;
+
+/**
+ * What the resident clients of a {@link Workload} experienced during a period.
+ *
+ * @param longestPauseMillis the longest time in which none of them had a write acknowledged
+ */
+record Disruption(List<LostSession> lostSessions, List<Disconnect> disconnects, long longestPauseMillis) {
+    /**
+     * A session that expired.
+     *
+     * @param home the member that the client prefers
+     * @param local whether the session may have been a local session
+     */
+    record LostSession(String client, Member home, boolean local) {
+        @Override
+        public String toString() {
+            return client + (local ? " (local session)" : "");
+        }
+    }
+
+    /**
+     * A connection that ended against the client's will.
+     *
+     * @param failedRequests the number of requests that were pending
+     */
+    record Disconnect(String client, int server, String cause, int failedRequests) {}
+
+    int failedRequests() {
+        return disconnects.stream().mapToInt(Disconnect::failedRequests).sum();
+    }
+
+    @Override
+    public String toString() {
+        return "%d lost sessions, %d disconnects, %d failed requests, longest pause %d ms"
+                .formatted(lostSessions.size(), disconnects.size(), failedRequests(), longestPauseMillis);
+    }
+}

@@ -1,0 +1,200 @@
+package io.zookit.assembly;
+
+import io.zookit.assembly.FaultSchedule.Option;
+import io.zookit.assembly.FaultSchedule.Software;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+
+/** Starts and ends the faults of one {@link FaultStep}, and determines which members must keep serving during them. */
+final class FaultInjector {
+    private static final int DELAY_MILLIS = 100;
+
+    private interface Repair {
+        void run() throws Exception;
+    }
+
+    private final FaultSchedule schedule;
+    private final Ensemble ensemble;
+    private final EnsembleOperator operator;
+    private final Optional<SlowDisk> disks;
+    private final Member leader;
+    private final List<Repair> repairs = new ArrayList<>();
+    private final Set<Member> targets = new HashSet<>();
+
+    /** The members that cannot serve clients. */
+    private final Set<Member> unavailable = new HashSet<>();
+
+    /** The members that cannot acknowledge proposals. */
+    private final Set<Member> failed = new HashSet<>();
+
+    private boolean progressExpected = true;
+
+    FaultInjector(
+            FaultSchedule schedule,
+            Ensemble ensemble,
+            EnsembleOperator operator,
+            Optional<SlowDisk> disks,
+            Member leader) {
+        this.schedule = schedule;
+        this.ensemble = ensemble;
+        this.operator = operator;
+        this.disks = disks;
+        this.leader = leader;
+    }
+
+    /** Starts a fault, and returns the ids of the members that it affects. */
+    List<Integer> inject(Fault fault) throws Exception {
+        List<Member> chosen = select(fault);
+        targets.addAll(chosen);
+        for (Member member : chosen) {
+            inject(fault, member);
+        }
+        return chosen.stream().map(Member::id).toList();
+    }
+
+    /** Ends all faults, and does not wait for the members to recover. */
+    void repair() throws Exception {
+        ensemble.heal();
+        for (Repair repair : repairs) {
+            repair.run();
+        }
+    }
+
+    /** Returns the members that must complete writes during the faults: none without a healthy quorum. */
+    List<Member> healthyMembers() {
+        if (!progressExpected || !schedule.isQuorum(id -> !failed.contains(ensemble.member(id)))) {
+            return List.of();
+        }
+        // Any voter may be the observer master.
+        boolean masterMayFail = schedule.has(Option.OBSERVER_MASTERS) && !failed.isEmpty();
+        return ensemble.members().stream()
+                .filter(member -> !unavailable.contains(member))
+                .filter(member -> !(masterMayFail && schedule.plan(member).observer()))
+                .toList();
+    }
+
+    private List<Member> select(Fault fault) {
+        if (fault.target() == Fault.Target.ALL) {
+            return ensemble.members();
+        }
+        if (fault.target() == Fault.Target.LEADER) {
+            return List.of(leader);
+        }
+        List<Member> candidates = ensemble.members().stream()
+                .filter(member -> member != leader && !targets.contains(member))
+                .filter(member -> schedule.plan(member).observer() == (fault.target() == Fault.Target.OBSERVER))
+                .toList();
+        return List.of(candidates.get(fault.choice() % candidates.size()));
+    }
+
+    private void inject(Fault fault, Member member) throws Exception {
+        int id = member.id();
+        switch (fault.kind()) {
+            case KILL -> {
+                member.kill();
+                fail(member, member::startAgain);
+            }
+            case WIPE -> {
+                member.kill();
+                member.wipeKeepingId();
+                fail(member, member::startAgain);
+            }
+            case PAUSE -> {
+                member.pause();
+                fail(member, member::resume);
+            }
+            case CUT -> partition(member, other -> ensemble.cut(id, other));
+            case CUT_FROM_LEADER -> {
+                ensemble.cut(id, leader.id());
+                fail(member, () -> {});
+            }
+            case SILENCE ->
+                partition(member, other -> {
+                    ensemble.silence(id, other);
+                    ensemble.silence(other, id);
+                });
+            case SILENCE_OUTBOUND -> partitionOneWay(member, other -> ensemble.silence(id, other));
+            case SILENCE_INBOUND -> partitionOneWay(member, other -> ensemble.silence(other, id));
+            case DELAY -> forOthers(member, other -> ensemble.delay(id, other, DELAY_MILLIS));
+            case SLOW_DISK -> slowDown(member, schedule.timing().slowSyncMillis());
+            case STALLED_DISK -> {
+                slowDown(member, SlowDisk.STALLED_MILLIS);
+                fail(member, () -> {});
+                progressExpected &= member != leader || schedule.plan(member).software() != Software.OTHER;
+            }
+            case TRANSFER -> {
+                if (!transferLeadership(fault)) {
+                    stop(member);
+                }
+            }
+            case DRAIN -> drain(fault, member);
+            case RECONFIGURATION -> {
+                boolean observer = schedule.plan(member).observer();
+                operator.changeRole(member, !observer);
+                repairs.add(() -> operator.changeRole(member, observer));
+                unavailable.add(member);
+            }
+        }
+    }
+
+    private void fail(Member member, Repair repair) {
+        unavailable.add(member);
+        failed.add(member);
+        repairs.add(repair);
+    }
+
+    private void stop(Member member) throws InterruptedException {
+        member.end();
+        fail(member, member::startAgain);
+    }
+
+    private void partition(Member member, IntConsumer from) {
+        forOthers(member, from);
+        fail(member, () -> {});
+    }
+
+    private void partitionOneWay(Member member, IntConsumer from) {
+        partition(member, from);
+        // Apache ZooKeeper members keep voting for a former leader that they can hear but not reach.
+        progressExpected &= member != leader || !schedule.isMixed();
+    }
+
+    private void forOthers(Member member, IntConsumer action) {
+        ensemble.members().stream()
+                .filter(other -> other != member)
+                .mapToInt(Member::id)
+                .forEach(action);
+    }
+
+    private void slowDown(Member member, int syncMillis) throws Exception {
+        SlowDisk disk = disks.orElseThrow(() -> new IllegalStateException(SlowDisk.MISSING));
+        disk.setSyncMillis(member, syncMillis);
+        repairs.add(() -> disk.setSyncMillis(member, SlowDisk.NORMAL_MILLIS));
+    }
+
+    /** Returns false if a voter lacks the feature. */
+    private boolean transferLeadership(Fault fault) throws Exception {
+        if (schedule.members().stream().anyMatch(plan -> plan.software() == Software.APACHE && !plan.observer())) {
+            return false;
+        }
+        List<Member> successors = ensemble.members().stream()
+                .filter(member -> member != leader && schedule.plan(member).weight() > 0)
+                .toList();
+        operator.transferLeadership(successors.get(fault.choice() % successors.size()));
+        return true;
+    }
+
+    private void drain(Fault fault, Member member) throws Exception {
+        if (member.kind() != Member.Kind.OURS || (member == leader && !transferLeadership(fault))) {
+            stop(member);
+            return;
+        }
+        operator.drain(member, true);
+        unavailable.add(member);
+        repairs.add(() -> operator.drain(member, false));
+    }
+}
