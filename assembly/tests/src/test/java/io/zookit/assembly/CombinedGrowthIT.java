@@ -211,7 +211,7 @@ class CombinedGrowthIT {
             String path = child(random.nextInt(shape.children()));
             long value = path.length() + shape.dataLength() + 100;
             long listing = (long) shape.children() * (shape.nameLength() + 12);
-            int parts = (int) Math.max(1, Math.min(pick(10, 10_000), REQUEST_BYTES / (path.length() + 30)));
+            int parts = Math.max(1, Math.min(pick(10, 10_000), REQUEST_BYTES / (path.length() + 30)));
             return switch (random.nextInt(9)) {
                 case 0 -> new Operation(List.of(4, path, true), value);
                 case 1 -> new Operation(List.of(12, root, true), listing);
