@@ -661,7 +661,7 @@
                 <!-- The slowest classes. The first pattern is Surefire's default, for nested classes. -->
                 <zookit.excludedTests>
                     **/*$*,
-                    MutantsTest, RecipeSimulationTest, KeeperSimulationTest, ExplorerTest,
+                    MutantsTest, RecipeSimulationTest, KeeperSimulationTest, AvailabilitySimulationTest, ExplorerTest,
                     EachStepTest, recipes/FaultsTest, ZookitEnsembleTest,
                     KeyMatrixTest, KeyFormsTest, netty/SecureConnectionTest, UnixSocketTest,
                     StorageFilesTest, StorageFilesContractTest,

@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.zab.ZabSettings;
 import io.zookit.model.ErrorCode;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.simulator.check.Violation;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Checks that the ensemble keeps serving (invariants L11 to L17). After the random faults have ended, this class injects
+ * Checks that the ensemble keeps serving (invariants L3 and L11 to L18). After the random faults have ended, this class injects
  * a single fault that the ensemble must tolerate, while one {@link Probe} uses each member. A closed connection does
  * not count as a response.
  */
@@ -32,7 +33,8 @@ final class Availability {
     /** The time within which a request completes if it has to wait for an election or for slow disks. */
     private static final long DELAYED_MICROS_MAX = 5_000_000;
 
-    private static final int SLOW_WRITES = 8;
+    private static final int SLOW_WRITES = 12;
+    private static final int BACKLOG_WRITES = 30;
     private static final int MOVES = 8;
 
     /** Advances the simulation. */
@@ -52,7 +54,13 @@ final class Availability {
         LEADER_DISK_STALLS,
         ALL_DISKS_STALL,
         SESSIONS_MOVE,
-        MEMBER_ISOLATED
+        XID_REUSED,
+        MEMBER_ISOLATED;
+
+        /** Returns whether the fault needs sessions that can resume on another member. */
+        boolean movesSessions() {
+            return this == SESSIONS_MOVE || this == XID_REUSED;
+        }
     }
 
     private final World world;
@@ -74,15 +82,8 @@ final class Availability {
     /** Checks that each member completes a write. Its client retries, because an election may still be due (L11). */
     void writeOnEveryMember(Supplier<List<SimulatedServer>> members, long microsMax) {
         members.get().forEach(server -> probes.add(new Probe(world, server, false)));
-        Predicate<Probe> done =
-                probe -> probe.completedWrites() > 0 || !members.get().contains(probe.server());
-        runner.runUntil(
-                () -> {
-                    probes.stream().filter(Probe::isReady).filter(done.negate()).forEach(Probe::write);
-                    return probes.stream().allMatch(done);
-                },
-                microsMax);
-        require(probes, done, "completes no write");
+        writeUntil(
+                probes, probe -> probe.completedWrites() > 0 || !members.get().contains(probe.server()), microsMax);
         stopProbes();
     }
 
@@ -91,7 +92,7 @@ final class Availability {
         Deployment deployment = Deployment.of(options);
         List<SingleFault> faults = new ArrayList<>(List.of(SingleFault.values()));
         if (deployment.sessionScope() == SessionScope.LOCAL) {
-            faults.remove(SingleFault.SESSIONS_MOVE);
+            faults.removeIf(SingleFault::movesSessions);
         }
         if (!deployment.readOnlyMode()) {
             faults.remove(SingleFault.MEMBER_ISOLATED);
@@ -114,7 +115,7 @@ final class Availability {
         await(probes, RESPONSE_MICROS_MAX);
         if (world.deployment.sessionScope() != SessionScope.LOCAL) {
             probes.stream()
-                    .filter(probe -> fault == SingleFault.SESSIONS_MOVE || chance.coin())
+                    .filter(probe -> fault.movesSessions() || chance.coin())
                     .forEach(Probe::createEphemeral);
         }
         complete(probes, Probe::write, RESPONSE_MICROS_MAX);
@@ -129,6 +130,7 @@ final class Availability {
             case LEADER_DISK_STALLS -> stallLeaderDisk(leader);
             case ALL_DISKS_STALL -> stallAllDisks();
             case SESSIONS_MOVE -> moveSessions(members);
+            case XID_REUSED -> reuseXid(leader);
             case MEMBER_ISOLATED -> isolateForReadOnlyMode(chance.of(members));
         }
         stopProbes();
@@ -180,29 +182,50 @@ final class Availability {
                                 result -> world.trace(leader.id(), "transfer " + result, 0, 0));
         }
         runFor(2 * SYNC_LIMIT_MICROS);
-        boolean elected = !leader.leads();
         List<Probe> running = probes(SimulatedServer::isUp);
         await(running, DELAYED_MICROS_MAX);
         complete(running, Probe::write, DELAYED_MICROS_MAX);
-        if (!world.deployment.isMixed() || !elected) {
-            require(running, probe -> probe.lostSessions() == 0, "has lost its session");
-            requireConnections(probes(server -> server != leader));
+        require(running, probe -> probe.lostSessions() == 0, "has lost its session");
+        if (!world.deployment.isMixed()) {
+            requireConnections(probes(
+                    server -> server != leader && !process(server).replica().hasRejoinedEpoch()));
         }
     }
 
-    /** Disks that sync within {@code syncLimit} slow writes down, but cause no election and no disconnection (L14). */
+    /** Disks that sync within {@code syncLimit} slow writes down, but cause no election and no disconnection. No bookkeeping
+     * delays the log (L14). */
     private void slowDisks() {
         rule = "L14";
-        long forceMicros = chance.between(SYNC_LIMIT_MICROS / 4, SYNC_LIMIT_MICROS * 2 / 5);
+        long forceMicros = chance.between(SYNC_LIMIT_MICROS / 8, SYNC_LIMIT_MICROS * 2 / 5);
         situation += " (" + forceMicros / 1_000 + " ms for each fsync)";
         probes.forEach(probe -> process(probe.server()).disk().slowLogForces(forceMicros));
-        for (int i = 0; i < SLOW_WRITES; i++) {
-            complete(List.of(chance.of(probes)), Probe::write, DELAYED_MICROS_MAX);
+        int valuesBefore = valuesSavedByLogThreads();
+        // Starting a new log file takes several fsyncs. Only supervised members allow those to exceed the limit.
+        boolean supervised = world.servers.stream()
+                .allMatch(server -> Failovers.heartbeatTimeoutMillis(world.options, server.id()) != ZabSettings.NO_SUPERVISION);
+        BooleanSupplier exceedsLimit = () -> !supervised && probes.stream()
+                .anyMatch(probe -> process(probe.server()).disk().longestLogTaskMicros() + forceMicros
+                        > SYNC_LIMIT_MICROS * 9 / 10);
+        for (int i = 0; i < SLOW_WRITES && !exceedsLimit.getAsBoolean(); i++) {
+            Probe writer = chance.of(probes);
+            int writesBefore = writer.completedWrites();
+            Predicate<Probe> done = probe -> probe.completedWrites() > writesBefore || exceedsLimit.getAsBoolean();
+            writeUntil(List.of(writer), done, DELAYED_MICROS_MAX);
             requireConnections(probes);
+            if (valuesSavedByLogThreads() != valuesBefore) {
+                throw new Violation(rule, situation + ", a log thread has delayed its log to save a value");
+            }
         }
     }
 
-    /** While only the leader's disk is stalled, writes and syncs complete at its followers (L15). */
+    private int valuesSavedByLogThreads() {
+        return probes.stream()
+                .mapToInt(probe -> process(probe.server()).valuesSavedByLogThread())
+                .sum();
+    }
+
+    /** While only the leader's disk is stalled, writes and syncs complete at its followers (L15). If the leader then
+     * cannot keep any more transactions in memory, it steps down and writes continue (L3). */
     private void stallLeaderDisk(SimulatedServer leader) {
         rule = "L15";
         List<Probe> followers = probes(otherVoters(leader)::contains);
@@ -210,6 +233,8 @@ final class Availability {
         complete(List.of(chance.of(followers)), Probe::write, RESPONSE_MICROS_MAX);
         complete(followers, Probe::sync, RESPONSE_MICROS_MAX);
         requireConnections(followers);
+        rule = "L3";
+        writeUntil(followers, probe -> probe.completedWrites() > BACKLOG_WRITES, DELAYED_MICROS_MAX * 4 / 5);
     }
 
     /** While all disks are stalled and a write is pending, the other clients' reads and pings continue (L16). */
@@ -240,6 +265,38 @@ final class Availability {
             complete(probes, Probe::write, DELAYED_MICROS_MAX);
             requireConnections(probes);
         }
+    }
+
+    /**
+     * A session has a write with the same xid pending on two members, because its client has abandoned a connection.
+     * The write of the current connection gets its own result, whichever reaches the leader first (L18).
+     */
+    private void reuseXid(SimulatedServer leader) {
+        rule = "L18";
+        List<Probe> client = List.of(chance.of(probes));
+        Probe probe = client.get(0);
+        List<SimulatedServer> followers = otherVoters(leader);
+        for (int i = 0; i < 2; i++) {
+            SimulatedServer first = followers.get(i);
+            SimulatedServer second = followers.get(1 - i);
+            probe.moveTo(first);
+            await(client, RESPONSE_MICROS_MAX);
+            world.network.block(first.machine(), leader.machine());
+            probe.setData();
+            runFor(2 * LATENCY.most());
+            probe.abandonFor(second);
+            await(client, RESPONSE_MICROS_MAX);
+            if (i == 0) {
+                world.network.block(second.machine(), leader.machine());
+            }
+            probe.write();
+            runFor(4 * LATENCY.most());
+            world.network.unblock(first.machine(), leader.machine());
+            runFor(4 * LATENCY.most());
+            world.network.unblock(second.machine(), leader.machine());
+            complete(client, Probe::write, RESPONSE_MICROS_MAX);
+        }
+        requireConnections(probes);
     }
 
     /** An isolated member serves reads in read-only mode (L17). */
@@ -273,6 +330,17 @@ final class Availability {
             requireConnections(chosen);
         }
         require(chosen, probe -> probe.lastError() == ErrorCode.OK, "has a failed request");
+    }
+
+    /** Lets each of the probes write, on as many connections as it takes, until it is done. */
+    private void writeUntil(List<Probe> chosen, Predicate<Probe> done, long microsMax) {
+        runner.runUntil(
+                () -> {
+                    chosen.stream().filter(Probe::isReady).filter(done.negate()).forEach(Probe::write);
+                    return chosen.stream().allMatch(done);
+                },
+                microsMax);
+        require(chosen, done, "does not complete its writes within " + microsMax / 1_000 + " ms");
     }
 
     private static int lostConnections(List<Probe> chosen) {

@@ -25,8 +25,8 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
      */
     static final long FIRST_SEED = 300_000_000;
 
-    /** The time without a leader after which a member enters read-only mode. */
-    static final int READ_ONLY_AFTER_MILLIS = 1_100;
+    /** The time without a leader after which a member enters read-only mode. It is short, so that runs reach that mode. */
+    private static final int READ_ONLY_AFTER_MILLIS = 400;
 
     private static final int LOCAL_SESSIONS_PERCENT = 45;
     private static final int READ_ONLY_PERCENT = 30;
@@ -76,7 +76,7 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
     EnsembleOptions ensembleOptions() {
         return new EnsembleOptions(
                 true,
-                EnsembleOptions.DEFAULT.leaderWaitMillis(),
+                readOnlyMode ? READ_ONLY_AFTER_MILLIS * 3 / 4 : EnsembleOptions.DEFAULT.leaderWaitMillis(),
                 readOnlyMode ? READ_ONLY_AFTER_MILLIS : EnsembleOptions.NEVER,
                 sessionScope);
     }

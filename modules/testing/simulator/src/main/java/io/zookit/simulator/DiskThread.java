@@ -36,6 +36,9 @@ final class DiskThread {
     /** Whether the calls that are reaching the disk come from the log thread. */
     private boolean logTask;
 
+    private long taskBeganMicros;
+    private long longestLogTaskMicros;
+
     DiskThread(EventQueue agenda, RandomStream chance, int syncMicros, SimulatedDisk disk, ServerProcess owner) {
         this.agenda = agenda;
         this.chance = chance;
@@ -52,7 +55,13 @@ final class DiskThread {
 
     /** Marks the running task as work of the log thread. */
     void markLogTask() {
+        taskBeganMicros = logTask ? taskBeganMicros : agenda.nowMicros();
         logTask = true;
+    }
+
+    /** Returns whether the running task is work of the log thread. */
+    boolean isLogTask() {
+        return logTask;
     }
 
     /** Runs a task immediately, because another thread is waiting for it. */
@@ -104,6 +113,12 @@ final class DiskThread {
      */
     void slowLogForces(long micros) {
         logForceMicros = micros;
+        longestLogTaskMicros = 0;
+    }
+
+    /** Returns the duration of the longest task of the log thread since {@link #slowLogForces}, or of the running one. */
+    long longestLogTaskMicros() {
+        return Math.max(longestLogTaskMicros, logTask ? agenda.nowMicros() - taskBeganMicros : 0);
     }
 
     /** Stalls the disk for the given time. */
@@ -153,6 +168,7 @@ final class DiskThread {
 
     private void finish() {
         busy = false;
+        longestLogTaskMicros = longestLogTaskMicros();
         logTask = false;
         owner.settled();
         List<Runnable> pendingReports = List.copyOf(reports);

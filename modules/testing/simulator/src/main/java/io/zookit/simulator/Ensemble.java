@@ -17,17 +17,18 @@ final class Ensemble {
     static final int TICK_MILLIS = 100;
     static final int INIT_LIMIT_TICKS = 20;
     static final int SYNC_LIMIT_TICKS = 8;
-    /** The longest allowed stall of a leader's log: the sync limit plus the time to detect it (1.5 ticks). */
-    static final long LOG_IDLE_MILLIS_MAX = TICK_MILLIS * (SYNC_LIMIT_TICKS + 2);
-
     /**
      * The bounds of the backoff between the election notifications of a LOOKING server. They are scaled down to match
      * the short ticks; otherwise a server would notice too late that the ensemble has recovered.
      */
     private static final int NOTIFICATION_MILLIS_MIN = 200;
 
-    private static final int NOTIFICATION_MILLIS_MAX = 30 * TICK_MILLIS;
+    static final int NOTIFICATION_MILLIS_MAX = 30 * TICK_MILLIS;
     private static final int HISTORY_BYTES_MAX = 1 << 20;
+
+    /** A limit that a stalled disk reaches. It also limits the transactions that are applied but not yet durable. */
+    private static final int SMALL_HISTORY_BYTES_MAX = 4 << 10;
+
     private static final int QUORUM_PORT = 2888;
     private static final int ELECTION_PORT = 3888;
 
@@ -60,10 +61,18 @@ final class Ensemble {
                 && new RandomStream(options.seed()).named("observer masters").coin();
     }
 
+    static boolean hasSmallHistory(SimulationOptions options) {
+        return options.seed() >= Deployment.FIRST_SEED
+                && new RandomStream(options.seed()).named("small history").percent(30);
+    }
+
     static ZabSettings settings(long id, SimulationOptions options) {
         return ZabSettings.of(id, TICK_MILLIS, INIT_LIMIT_TICKS, SYNC_LIMIT_TICKS)
                 .withNotifications(NOTIFICATION_MILLIS_MIN, NOTIFICATION_MILLIS_MAX)
-                .withHistory(options.historyTransactions(), HISTORY_BYTES_MAX, options.logSyncTransactions())
+                .withHistory(
+                        options.historyTransactions(),
+                        hasSmallHistory(options) ? SMALL_HISTORY_BYTES_MAX : HISTORY_BYTES_MAX,
+                        options.logSyncTransactions())
                 .withHeartbeatTimeout(Failovers.heartbeatTimeoutMillis(options, id))
                 .withObserverMasters(usesObserverMasters(options))
                 .withReconfig(options.faults().contains(Fault.RECONFIG));

@@ -18,6 +18,9 @@ final class ObservedReplica implements EnsembleReplica {
     private final ServerProcess process;
     private final EnsembleReplica shipped;
 
+    /** The number of transactions that {@link #logDeferred} has delivered and {@link #log} has not received yet. */
+    private int deferred;
+
     ObservedReplica(World world, SimulatedServer server, ServerProcess process, EnsembleReplica shipped) {
         this.world = world;
         this.server = server;
@@ -35,7 +38,24 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public void logDeferred(long zxid, byte[] record) {
+        trace("defers", zxid, 0);
+        deferred++;
+        received(zxid, record);
+        shipped.logDeferred(zxid, record);
+    }
+
+    @Override
     public void log(long zxid, byte[] record) {
+        if (deferred > 0) {
+            deferred--;
+        } else {
+            received(zxid, record);
+        }
+        shipped.log(zxid, record);
+    }
+
+    private void received(long zxid, byte[] record) {
         trace("appends", zxid, 0);
         Replica replica = process.replica();
         long previous = replica.newestZxid();
@@ -44,7 +64,6 @@ final class ObservedReplica implements EnsembleReplica {
             server.synchronisationBegins();
         }
         replica.logging(zxid, record);
-        shipped.log(zxid, record);
     }
 
     @Override
@@ -95,7 +114,7 @@ final class ObservedReplica implements EnsembleReplica {
         if (role != Role.LOOKING && !process.storage().isUnsynced()) {
             server.servesWithEverything();
         }
-        process.replica().roleChanged(role);
+        process.replica().roleChanged(role, epoch);
         shipped.roleChanged(role, epoch);
     }
 

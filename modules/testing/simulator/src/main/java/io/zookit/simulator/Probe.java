@@ -133,6 +133,11 @@ final class Probe {
         send(new ClientOperation.Create("/probe-", "", true, true));
     }
 
+    /** Sends a write whose transaction has another type than that of {@link #write}. */
+    void setData() {
+        send(new ClientOperation.SetData("/", "", -1));
+    }
+
     void read() {
         send(new ClientOperation.Read("/", false));
     }
@@ -155,6 +160,16 @@ final class Probe {
         hangUp();
         server = next;
         dial();
+    }
+
+    /** Stops using the connection without the server noticing, and resumes the session on another server. */
+    void abandonFor(SimulatedServer next) {
+        Line current = line;
+        if (current != null) {
+            current.connection.abandon();
+            line = null;
+        }
+        moveTo(next);
     }
 
     /** Disconnects permanently without closing the session. */

@@ -44,12 +44,12 @@ final class Replica {
     private final Deque<StoredTxn> unreported = new ArrayDeque<>();
 
     private Role role = Role.LOOKING;
+    private long lastEpoch;
+    private boolean rejoinedEpoch;
     private long newestZxid;
-    private long loggedZxid;
     private long committedZxid;
     private long reportedZxid;
     private long lastDigest;
-    private long waitingForLogSinceMicros;
 
     Replica(World world, SimulatedServer server, ServerProcess process, RandomStream chance) {
         this.world = world;
@@ -82,10 +82,9 @@ final class Replica {
         pipeline = new Pipeline(parts, ReplicaOptions.of(world.options));
         reportedZxid = process.storage().snapshotZxid();
         newestZxid = process.storage().lastZxid();
-        loggedZxid = newestZxid;
         unreported.addAll(process.storage().after(reportedZxid));
         lastDigest = reportedZxid == 0
-                ? pipeline.view().tree().digest()
+                ? new DataTree(pipeline.view().tree().options()).digest()
                 : world.checkers.history().digestAt(reportedZxid);
         if (reportedZxid != 0) {
             world.checkers.loaded(server, reportedZxid, lastDigest);
@@ -132,28 +131,13 @@ final class Replica {
 
     /** Records that a transaction is being appended to the log. */
     void logging(long zxid, byte[] record) {
-        if (loggedZxid == newestZxid) {
-            waitingForLogSinceMicros = world.agenda.nowMicros();
-        }
         newestZxid = zxid;
         unreported.addLast(new StoredTxn(zxid, record));
-    }
-
-    /** Returns how long the log has made no progress despite pending transactions, in microseconds. */
-    long logIdleMicros() {
-        return loggedZxid == newestZxid ? 0 : world.agenda.nowMicros() - waitingForLogSinceMicros;
-    }
-
-    /** Records that all transactions up to the zxid are durable. */
-    void logged(long zxid) {
-        loggedZxid = zxid;
-        waitingForLogSinceMicros = world.agenda.nowMicros();
     }
 
     /** Records that the history was truncated to the zxid. */
     void cut(long zxid) {
         newestZxid = zxid;
-        loggedZxid = zxid;
         unreported.removeIf(txn -> txn.zxid() > zxid);
     }
 
@@ -162,7 +146,6 @@ final class Replica {
         StoredDataView storage = process.storage();
         long snapshotZxid = storage.snapshotZxid();
         newestZxid = storage.lastZxid();
-        loggedZxid = newestZxid;
         if (storage.loggedZxid() <= snapshotZxid) {
             unreported.clear();
             reportedZxid = snapshotZxid;
@@ -178,7 +161,11 @@ final class Replica {
         committedZxid = Math.max(committedZxid, zxid);
     }
 
-    void roleChanged(Role changed) {
+    void roleChanged(Role changed, long epoch) {
+        if (changed != Role.LOOKING) {
+            rejoinedEpoch = epoch == lastEpoch;
+            lastEpoch = epoch;
+        }
         role = changed;
     }
 
@@ -212,6 +199,11 @@ final class Replica {
 
     Role role() {
         return role;
+    }
+
+    /** Returns whether the current role has the same epoch as the one before it. */
+    boolean hasRejoinedEpoch() {
+        return rejoinedEpoch;
     }
 
     boolean isServing() {

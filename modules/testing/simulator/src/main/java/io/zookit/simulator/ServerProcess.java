@@ -58,6 +58,7 @@ final class ServerProcess implements StorageListener {
     private long promisedZxid;
     private long settledZxid;
     private int cuts;
+    private int valuesSavedByLogThread;
     private long promiseCeiling = Long.MAX_VALUE;
     private boolean inside;
     private boolean memberWaits;
@@ -242,6 +243,15 @@ final class ServerProcess implements StorageListener {
     }
 
     @Override
+    public void valueSaved() {
+        valuesSavedByLogThread += disk.isLogTask() ? 1 : 0;
+    }
+
+    int valuesSavedByLogThread() {
+        return valuesSavedByLogThread;
+    }
+
+    @Override
     public void epochSaved(long currentEpoch) {
         report(() -> world.checkers.dispatch(checker -> checker.epochsSaved(server, currentEpoch)));
     }
@@ -389,9 +399,7 @@ final class ServerProcess implements StorageListener {
     private void tick() {
         member.tick(nowMillis());
         if (replica.role() == Role.LEADING) {
-            long awakeMicros = world.agenda.nowMicros() - awakeSinceMicros;
-            long idleMillis = Math.min(replica.logIdleMicros(), awakeMicros) / 1000;
-            world.checkers.dispatch(checker -> checker.leadsOn(server, idleMillis));
+            world.checkers.dispatch(checker -> checker.leadsOn(server));
         }
         ticked = true;
     }
@@ -457,7 +465,6 @@ final class ServerProcess implements StorageListener {
         world.trace(server.id(), "appended", zxid, 0);
         settledZxid = promiseCeiling == Long.MAX_VALUE ? promisedZxid : 0;
         promisedZxid = Math.min(zxid, promiseCeiling);
-        replica.logged(zxid);
         server.hasOther();
     }
 

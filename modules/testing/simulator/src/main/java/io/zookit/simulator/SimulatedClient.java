@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedClient {
     private static final int PIPELINED_MAX = 6;
-    private static final int GIVES_UP_SESSION_PERCENT = 2;
+    private static final int GIVES_UP_SESSION_PERCENT = 5;
     private static final long THINK_MICROS_MAX = 60_000;
     private static final long IDLE_MICROS_MAX = 3_000_000;
 
@@ -154,7 +154,6 @@ final class SimulatedClient {
         if (current == null) {
             if (session.id() != 0 && session.allowsReadOnly() && !retired && chance.percent(GIVES_UP_SESSION_PERCENT)) {
                 // A read-only server accepts only a new session.
-                replacePrivateZnode();
                 endSession();
             }
             dial();
@@ -358,8 +357,9 @@ final class SimulatedClient {
     }
 
     private void endSession() {
-        if (!session.isGlobal()) {
-            // Another server reports a local session as expired while writes of that session may still be in flight.
+        if (world.deployment.hasLocalSessions() || world.deployment.readOnlyMode()) {
+            // A local session starts and ends without a transaction, so it is not ordered with the client's other
+            // sessions.
             replacePrivateZnode();
         }
         session.end();
@@ -379,6 +379,15 @@ final class SimulatedClient {
                     "I15",
                     "client " + number + " hears the answer to " + reply.xid() + " and waits for "
                             + (first == null ? "none" : "that to " + first.xid()));
+        }
+        if (session.isReadOnly()
+                && reply.zxid() != 0
+                && !world.checkers.history().contains(reply.zxid())) {
+            // As in Apache ZooKeeper, a restarted server has applied its whole log, which may end with uncommitted
+            // transactions. No model predicts that state.
+            hangUp();
+            endSession();
+            return;
         }
         order.responded(first.operation(), reply);
         lastZxid = reply.zxid();

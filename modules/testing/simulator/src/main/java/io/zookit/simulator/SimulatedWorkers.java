@@ -5,8 +5,10 @@ import com.lmax.disruptor.EventPoller;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
+import io.zookit.model.Zxid;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.simulator.check.Violation;
+import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.world.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,12 +100,32 @@ final class SimulatedWorkers implements Workers {
                 if (atMicros == micros) {
                     atMicros = Long.MAX_VALUE;
                     if (writes) {
-                        process.disk().soon(this::step);
+                        process.disk().soon(this::stepOnDisk);
                     } else {
                         process.enter(this::step);
                     }
                 }
             });
+        }
+
+        /**
+         * Checks I6: a server may apply a transaction before it has logged it, but neither a snapshot nor the saved
+         * commit floor may get ahead of the log. The log's earlier calls precede this step's on the disk.
+         */
+        private void stepOnDisk() {
+            StoredDataView storage = process.storage();
+            long storedZxid = storage.lastZxid();
+            step();
+            if (server.disk().hasFailed()) {
+                return;
+            }
+            long claimedZxid = Math.max(storage.snapshotZxid(), storage.savedFloor());
+            if (claimedZxid > storedZxid) {
+                throw server.breaks(
+                        "I6",
+                        "saves a snapshot or commit floor at " + Zxid.text(claimedZxid) + ", but its log ends at "
+                                + Zxid.text(storedZxid));
+            }
         }
 
         private void step() {

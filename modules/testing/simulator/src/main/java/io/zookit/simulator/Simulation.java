@@ -243,7 +243,9 @@ public final class Simulation {
         rest();
         majorityLoss.begin();
         runFor(MajorityLoss.OVER_MICROS);
-        long until = world.agenda.nowMicros() + SERVING_MICROS_MAX;
+        // The empty servers may need one election for each epoch until they reach that of the server with the data.
+        long epochs = Zxid.epoch(world.checkers.history().lastZxid());
+        long until = world.agenda.nowMicros() + SERVING_MICROS_MAX + epochs * 1_000 * Ensemble.NOTIFICATION_MILLIS_MAX;
         while (!allServe() || !(majorityLoss.opensSessions() ? majorityLoss.allHaveTheData() : isAtRest())) {
             if (world.agenda.nowMicros() > until) {
                 throw new Violation(

@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -10,7 +11,7 @@ final class Trace {
     private static final long GOLDEN = 0x9e37_79b9_7f4a_7c15L;
 
     private final @Nullable Consumer<String> listener;
-    private final Map<String, Long> counts = new TreeMap<>();
+    private final Map<String, Long> counts = new HashMap<>();
     private long hash;
 
     Trace(@Nullable Consumer<String> listener) {
@@ -44,7 +45,7 @@ final class Trace {
 
     /** Returns the number of events of each kind. */
     Map<String, Long> counts() {
-        return counts;
+        return new TreeMap<>(counts);
     }
 
     long hash() {

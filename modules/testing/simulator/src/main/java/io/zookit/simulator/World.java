@@ -45,7 +45,6 @@ final class World {
                 servers,
                 Ensemble.membership(options),
                 options.servers(),
-                Ensemble.LOG_IDLE_MILLIS_MAX,
                 ReplicaOptions.UNREAD_BYTES_MAX + StalledReaders.BYTES_MAX,
                 deployment.hasLocalSessions(),
                 agenda::nowMicros);

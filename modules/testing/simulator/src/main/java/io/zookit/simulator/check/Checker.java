@@ -30,8 +30,8 @@ public interface Checker {
     /** A leader proposes a transaction. */
     default void proposes(ServerView server, StoredTxn txn) {}
 
-    /** A server is still leading while its log has had pending writes, without progress, for the given time. */
-    default void leadsOn(ServerView server, long logIdleMillis) {}
+    /** A server is still leading after a timer tick. */
+    default void leadsOn(ServerView server) {}
 
     /** Reports the resources that a server holds after handling an event. */
     default void holds(ServerView server, HeldResources holdings) {}

@@ -27,7 +27,6 @@ public final class Checkers {
      * @param servers all servers, including stopped ones; the list may be filled later
      * @param first the initial membership
      * @param serversMax the final number of servers
-     * @param logIdleMillisMax the longest allowed stall of a leader's log
      * @param unreadBytesMax the most bytes that a server's clients may leave unread
      * @param localSessions whether local sessions are enabled
      * @param nowMicros the true time
@@ -36,7 +35,6 @@ public final class Checkers {
             List<? extends ServerView> servers,
             Membership first,
             int serversMax,
-            long logIdleMillisMax,
             long unreadBytesMax,
             boolean localSessions,
             LongSupplier nowMicros) {
@@ -60,7 +58,6 @@ public final class Checkers {
                 new MessageChecker(),
                 new ApacheOrderChecker(),
                 new PrimaryOrderChecker(),
-                new StuckLogChecker(logIdleMillisMax),
                 new LeaderStabilityChecker(),
                 new ResourceChecker(serversMax),
                 new UnreadChecker(unreadBytesMax),

@@ -31,6 +31,13 @@ final class CommitFloorChecker implements Checker {
         applied.merge(server.id(), zxid, Math::max);
     }
 
+    /** A server may apply a transaction before its own disk has it, so a crash can take it away. */
+    @Override
+    public void started(ServerView server) {
+        applied.computeIfPresent(
+                server.id(), (id, zxid) -> Math.min(zxid, server.storage().lastZxid()));
+    }
+
     @Override
     public void wiped(ServerView server) {
         applied.remove(server.id());

@@ -26,7 +26,7 @@ final class RemovedLeaderChecker implements Checker {
     }
 
     @Override
-    public void leadsOn(ServerView server, long logIdleMillis) {
+    public void leadsOn(ServerView server) {
         long zxid = applied.getOrDefault(server.id(), 0L);
         if (!members.at(zxid).isVoter(server.id())) {
             throw server.breaks(

@@ -128,12 +128,10 @@ final class SmallRules {
 
     /**
      * Checks a transaction that a server applies at the given position. I3: all servers have the same transaction at
-     * that position. I5: the transaction is durable on a quorum when first applied. I6: the transaction is durable on
-     * this server. I11b: a leader proposed exactly this transaction, and every later leader starts with it in its
-     * history.
+     * that position. I5: the transaction is durable on a quorum when first applied. I11b: a leader proposed exactly
+     * this transaction, and every later leader starts with it in its history.
      */
     void applies(SmallServer server, int place, StoredTxn txn) {
-        require(server.disk().holds(txn), "I6", () -> applies(server, txn) + ", which it does not have durably");
         if (place < committed.size()) {
             StoredTxn other = committed.get(place);
             boolean same = other.zxid() == txn.zxid() && Arrays.equals(other.record(), txn.record());

@@ -11,6 +11,7 @@ import io.zookit.zab.Unsynced;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -85,6 +86,12 @@ public final class StoredDataView {
     /** The zxid of the newest snapshot, 0 when there is none. */
     public long snapshotZxid() {
         return snapshotZxid;
+    }
+
+    /** Returns the saved commit floor, or 0 if there is none. */
+    public long savedFloor() {
+        byte[] value = storage.values().get("committed");
+        return value == null ? 0 : Long.parseLong(new String(value, StandardCharsets.US_ASCII).split(" ", -1)[0], 16);
     }
 
     /** The newest zxid of the log alone, 0 for none. */

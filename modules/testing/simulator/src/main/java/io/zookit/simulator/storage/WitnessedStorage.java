@@ -218,6 +218,7 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
         boolean wasUnsynced = data.isUnsynced();
         storage.values().put(name, value);
         data.valueSaved();
+        listener.valueSaved();
         if (name.equals(CURRENT_EPOCH)) {
             listener.epochSaved(data.epochs().current());
         }

@@ -185,13 +185,6 @@ final class MemberMistakes {
                             "return learner != null && learner.isSynced() ? learner.ackedZxid() : 0;",
                             "return learner != null && learner.isSynced() ? learner.ackedZxid() : Long.MAX_VALUE;"))),
             entry(
-                    Mutant.STUCK_LOG_CALLED_ALIVE,
-                    List.of(new Edit(
-                            ZAB,
-                            "StorageStallDetector",
-                            "nowMillis - movedMillis >= patienceMillis",
-                            "nowMillis < movedMillis"))),
-            entry(
                     Mutant.LOST_ELECTION_LINK_ENDS_ALL,
                     List.of(new Edit(
                             ZAB,

@@ -124,6 +124,8 @@ public enum Mutant {
     ACLS_LOST_BY_SNAPSHOTS,
     /** Snapshots are taken with what is not yet committed. */
     SNAPSHOT_OF_UNCOMMITTED_STATE,
+    /** A snapshot is completed before the log has reached its zxid. */
+    SNAPSHOT_AHEAD_OF_THE_LOG,
 
     // Clients.
 
@@ -194,4 +196,30 @@ public enum Mutant {
     RECURSIVE_REMOVE_MISSES_PROPOSED_CHILDREN,
     /** A follower forwards an extended write to a leader that lacks the plugin. */
     EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
+
+    // Availability, and ensembles with Apache members.
+    /** A leader sends a commit ahead of its response to an earlier sync, which hangs an Apache learner. */
+    COMMIT_OVERTAKES_SYNC,
+    /** A leader sends an Apache follower one COMMIT for a batch of proposals. */
+    CUMULATIVE_COMMIT_TO_APACHE,
+    /** A follower sends an Apache leader one ACK for a batch of proposals. */
+    CUMULATIVE_ACK_TO_APACHE,
+    /** A leader rejects an unknown session ahead of its responses to earlier revalidations. */
+    REJECTED_REVALIDATION_OVERTAKES,
+    /** Under an Apache leader, a write is matched with a transaction of another connection that used the same xid. */
+    CLIENT_XID_FORWARDED_WITHOUT_FENCING,
+    /** A member applies a committed transaction only once its own disk has it. */
+    APPLY_WAITS_FOR_THE_LOCAL_DISK,
+    /** The fsyncs of the commit floor delay those of the log. */
+    COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD,
+    /** A leader with a stalled disk steps down even if all other disks are stalled too. */
+    STALLED_LEADER_ALWAYS_STEPS_DOWN,
+    /** Every election ends all local sessions. */
+    ELECTION_ENDS_LOCAL_SESSIONS,
+    /** A new leader expires a session by the timeout that it had before it resumed with a longer one. */
+    LONGER_TIMEOUT_NOT_LOGGED,
+    /** A member stops if a connection closes while it waits for the writes of its session's previous connection. */
+    BARRIER_OF_A_CLOSED_CONNECTION_RELEASED,
+    /** A member in read-only mode accepts a client that does not allow that mode. */
+    READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
 }

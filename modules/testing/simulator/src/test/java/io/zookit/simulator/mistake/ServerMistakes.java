@@ -65,6 +65,9 @@ final class ServerMistakes {
                                     "this.transactionsWanted = drawNext();",
                                     "this.wantedZxid = 1;"))),
             entry(
+                    Mutant.SNAPSHOT_AHEAD_OF_THE_LOG,
+                    List.of(new Edit(PIPELINE, "Snapshots", "syncedZxid.getAsLong() >= zxid", "true"))),
+            entry(
                     Mutant.SNAPSHOT_TOO_OLD_FOR_ITS_NAME,
                     List.of(new Edit(
                             PIPELINE, "Snapshots", "state.tree().lastZxid(),", "state.tree().lastZxid() + 1,"))),

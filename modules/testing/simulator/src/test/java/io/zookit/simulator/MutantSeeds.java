@@ -1,0 +1,141 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.Availability.SingleFault;
+import io.zookit.simulator.SimulationOptions.Fault;
+import io.zookit.simulator.mistake.AvailabilityMistakes;
+import io.zookit.simulator.mistake.KeeperMistakes;
+import io.zookit.simulator.mistake.MistakenServers;
+import io.zookit.simulator.mistake.MistakenServers.Found;
+import io.zookit.simulator.mistake.Mutant;
+import io.zookit.simulator.mistake.RecipeMistakes;
+import io.zookit.simulator.mistake.StorageMistakes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the seeds that detect mutants, and records them in {@code MUTANTS.md}. Runs in the module's directory. */
+public final class MutantSeeds {
+
+    private static final Path PAGE = Path.of("MUTANTS.md");
+    private static final int STEPS = 8_000;
+
+    /** The number of seeds that {@link #main} tries for each mutant. */
+    private static final int SEARCH_SEEDS_MAX = 4_000;
+
+    private MutantSeeds() {}
+
+    /**
+     * Updates the rows whose seed no longer detects their mutant, and exits with 1 if a mutant stays undetected.
+     *
+     * @param arguments the names of the mutants; none for all
+     */
+    public static void main(String[] arguments) throws IOException {
+        List<Mutant> mutants = arguments.length == 0
+                ? List.of(Mutant.values())
+                : Arrays.stream(arguments).map(Mutant::valueOf).toList();
+        boolean allDetected = true;
+        for (Mutant mutant : mutants) {
+            Found found = find(mutant, LongStream.concat(recorded(mutant), candidates(mutant, 1, SEARCH_SEEDS_MAX)));
+            if (found == null) {
+                System.out.println(mutant + " is not detected within " + SEARCH_SEEDS_MAX + " seeds");
+                allDetected = false;
+            } else {
+                System.out.println(row(mutant, found));
+                Files.writeString(PAGE, rowIn(page(), mutant).replaceFirst(row(mutant, found)));
+            }
+        }
+        System.exit(allDetected ? 0 : 1);
+    }
+
+    /** Returns the first of the seeds that detects a mutant, or {@code null} if none does. */
+    static @Nullable Found find(Mutant mutant, LongStream seeds) {
+        long[] tried = seeds.toArray();
+        return StorageMistakes.has(mutant)
+                ? StorageMistakes.with(mutant, () -> firstFailure(tried))
+                : MistakenServers.find(mutant, tried, STEPS);
+    }
+
+    private static @Nullable Found firstFailure(long[] seeds) {
+        for (long seed : seeds) {
+            try {
+                Simulation.run(SimulationOptions.of(seed, STEPS));
+            } catch (SimulationFailure failure) {
+                return new Found(seed, failure.rule());
+            }
+        }
+        return null;
+    }
+
+    /** Returns the seed that the page records for a mutant, if any. */
+    static LongStream recorded(Mutant mutant) {
+        Matcher row = rowIn(page(), mutant);
+        return row.find() ? LongStream.of(Long.parseLong(row.group(1))) : LongStream.empty();
+    }
+
+    /** Returns the first seeds, from the given one, whose options can reveal a mutant. */
+    static LongStream candidates(Mutant mutant, long from, int count) {
+        return LongStream.iterate(Math.max(from, firstSeed(mutant)), seed -> seed + 1)
+                .filter(seed -> mayReveal(mutant, SimulationOptions.of(seed, STEPS)))
+                .limit(count);
+    }
+
+    private static long firstSeed(Mutant mutant) {
+        if (AvailabilityMistakes.has(mutant)) {
+            return Deployment.FIRST_SEED;
+        }
+        return KeeperMistakes.has(mutant) ? KeeperScenario.FIRST_SEED : 1;
+    }
+
+    private static boolean mayReveal(Mutant mutant, SimulationOptions options) {
+        if (KeeperMistakes.has(mutant)) {
+            return KeeperScenario.isPartOf(options);
+        }
+        boolean dataLost = options.faults().contains(Fault.WIPE);
+        Deployment deployment = Deployment.of(options);
+        SingleFault fault = Availability.faultOf(options);
+        return switch (mutant) {
+            case COMMIT_OVERTAKES_SYNC,
+                    CUMULATIVE_COMMIT_TO_APACHE,
+                    CUMULATIVE_ACK_TO_APACHE,
+                    REJECTED_REVALIDATION_OVERTAKES -> deployment.isMixed();
+            case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
+            case APPLY_WAITS_FOR_THE_LOCAL_DISK -> fault == SingleFault.LEADER_DISK_STALLS;
+            case STUCK_LOG_CALLED_ALIVE -> fault == SingleFault.LEADER_DISK_STALLS && Ensemble.hasSmallHistory(options);
+            case COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD -> fault == SingleFault.SLOW_DISKS;
+            case STALLED_LEADER_ALWAYS_STEPS_DOWN -> fault == SingleFault.ALL_DISKS_STALL;
+            case ELECTION_ENDS_LOCAL_SESSIONS -> deployment.hasLocalSessions() && fault == SingleFault.LEADER_DIES;
+            case BARRIER_OF_A_CLOSED_CONNECTION_RELEASED -> deployment.hasLocalSessions() || deployment.isMixed();
+            case READ_ONLY_MODE_ACCEPTS_ANY_CLIENT -> deployment.readOnlyMode();
+            case UNSYNCED_NOT_NOTED -> dataLost;
+            // A learner slowly receives a long part of the log while the log is purged.
+            case PURGE_NOT_NOTICED ->
+                dataLost
+                        && options.logSyncTransactions() > 0
+                        && options.latency().usual() > 500;
+            default -> !RecipeMistakes.has(mutant) || RecipeClients.takePartIn(options.seed());
+        };
+    }
+
+    static String row(Mutant mutant, Found found) {
+        return "| `" + mutant + "` | " + found.seed() + " | " + found.rule() + " |";
+    }
+
+    private static Matcher rowIn(String page, Mutant mutant) {
+        return Pattern.compile("\\| `" + mutant + "` \\| ([0-9]+) \\| \\w+ \\|").matcher(page);
+    }
+
+    static String page() {
+        try {
+            return Files.readString(PAGE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.zookit.simulator.mistake;
+
+import static java.util.Map.entry;
+
+import java.util.List;
+import java.util.Map;
+
+/** The mutants that break availability, local sessions, read-only mode or ensembles with Apache members. */
+public final class AvailabilityMistakes {
+    private static final String ENSEMBLE = "ensemble";
+    private static final String PIPELINE = "pipeline";
+    private static final String ZAB = "zab";
+
+    private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
+            mutant(Mutant.COMMIT_OVERTAKES_SYNC, new Edit(ZAB, "Leading", "syncs.releaseBefore(zxid);", "")),
+            mutant(
+                    Mutant.CUMULATIVE_COMMIT_TO_APACHE,
+                    new Edit(ZAB, "Broadcast", "(isLast || !learner.supportsSupervision())", "isLast")),
+            mutant(
+                    Mutant.CUMULATIVE_ACK_TO_APACHE,
+                    new Edit(ZAB, "Following", "!(isSupervised() && canAcknowledge())", "!canAcknowledge()")),
+            mutant(
+                    Mutant.REJECTED_REVALIDATION_OVERTAKES,
+                    new Edit(
+                            PIPELINE,
+                            "LeaderRequestHandler",
+                            "boolean accepted = transfer(learner, sessionId, timeoutMillis);",
+                            "if (find(sessionId) == null) { consensus.revalidated(learner, sessionId, false); return; }\n"
+                                    + "boolean accepted = transfer(learner, sessionId, timeoutMillis);")),
+            mutant(
+                    Mutant.CLIENT_XID_FORWARDED_WITHOUT_FENCING,
+                    new Edit(PIPELINE, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
+            mutant(
+                    Mutant.APPLY_WAITS_FOR_THE_LOCAL_DISK,
+                    new Edit(
+                            ZAB,
+                            "Core",
+                            "void commit(long zxid) {",
+                            "void commit(long zxid) {\n zxid = Math.min(zxid, log.durableZxid());")),
+            mutant(
+                    Mutant.COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD,
+                    new Edit(ENSEMBLE, "StorageBridge", "replica.inBackground(guarded(work))", "onLogThread(work)")),
+            mutant(Mutant.STUCK_LOG_CALLED_ALIVE, new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "false")),
+            mutant(
+                    Mutant.STALLED_LEADER_ALWAYS_STEPS_DOWN,
+                    new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "core.storageIsStalled()")),
+            mutant(
+                    Mutant.ELECTION_ENDS_LOCAL_SESSIONS,
+                    new Edit(
+                            PIPELINE,
+                            "SessionLifecycle",
+                            "replication.roleEnded();",
+                            "replication.roleEnded(); localSessions.end();")),
+            mutant(
+                    Mutant.LONGER_TIMEOUT_NOT_LOGGED,
+                    new Edit(
+                            PIPELINE,
+                            "LeaderRequestHandler",
+                            "timeoutMillis > Objects.requireNonNull(find(sessionId)).loggedTimeoutMillis()",
+                            "false")),
+            mutant(
+                    Mutant.BARRIER_OF_A_CLOSED_CONNECTION_RELEASED,
+                    new Edit(
+                            PIPELINE,
+                            "ResponseSequencer",
+                            "ClientConnection connection = barrier.connection();",
+                            "ClientConnection connection = java.util.Objects.requireNonNull(barrier.connection());")),
+            mutant(
+                    Mutant.READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
+                    new Edit(
+                            PIPELINE, "ConnectHandler", "role.readsOnly() && request.readOnly()", "role.readsOnly()")));
+
+    private AvailabilityMistakes() {}
+
+    private static Map.Entry<Mutant, List<Edit>> mutant(Mutant mutant, Edit... edits) {
+        return entry(mutant, List.of(edits));
+    }
+
+    /** Returns whether a mutant belongs to this group. */
+    public static boolean has(Mutant mutant) {
+        return EDITS.containsKey(mutant);
+    }
+
+    static Map<Mutant, List<Edit>> edits() {
+        return EDITS;
+    }
+}
