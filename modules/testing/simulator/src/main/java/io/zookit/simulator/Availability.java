@@ -1,12 +1,12 @@
 package io.zookit.simulator;
 
-import io.zookit.zab.ZabSettings;
 import io.zookit.model.ErrorCode;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.Network;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.zab.ZabSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -202,10 +202,12 @@ final class Availability {
         int valuesBefore = valuesSavedByLogThreads();
         // Starting a new log file takes several fsyncs. Only supervised members allow those to exceed the limit.
         boolean supervised = world.servers.stream()
-                .allMatch(server -> Failovers.heartbeatTimeoutMillis(world.options, server.id()) != ZabSettings.NO_SUPERVISION);
-        BooleanSupplier exceedsLimit = () -> !supervised && probes.stream()
-                .anyMatch(probe -> process(probe.server()).disk().longestLogTaskMicros() + forceMicros
-                        > SYNC_LIMIT_MICROS * 9 / 10);
+                .allMatch(server ->
+                        Failovers.heartbeatTimeoutMillis(world.options, server.id()) != ZabSettings.NO_SUPERVISION);
+        BooleanSupplier exceedsLimit = () -> !supervised
+                && probes.stream()
+                        .anyMatch(probe -> process(probe.server()).disk().longestLogTaskMicros() + forceMicros
+                                > SYNC_LIMIT_MICROS * 9 / 10);
         for (int i = 0; i < SLOW_WRITES && !exceedsLimit.getAsBoolean(); i++) {
             Probe writer = chance.of(probes);
             int writesBefore = writer.completedWrites();

@@ -83,8 +83,8 @@ final class MemberMistakes {
                     List.of(new Edit(
                             ENSEMBLE,
                             "StorageBridge",
-                            "afterReload = ZabNode::stateReloaded;\n        replica.reload();",
-                            "report(ZabNode::stateReloaded);"))),
+                            "afterReload = ZabNode::stateReloaded;\n        if (keptZxid == 0) {",
+                            "if (true) {\n report(ZabNode::stateReloaded);\n } else if (keptZxid == 0) {"))),
             entry(
                     Mutant.LOGGED_OTHERWISE_THAN_PROPOSED,
                     List.of(new Edit(

@@ -70,7 +70,10 @@ final class ServerMistakes {
             entry(
                     Mutant.SNAPSHOT_TOO_OLD_FOR_ITS_NAME,
                     List.of(new Edit(
-                            PIPELINE, "Snapshots", "state.tree().lastZxid(),", "state.tree().lastZxid() + 1,"))),
+                            PIPELINE,
+                            "Snapshots",
+                            "storage, read, zxid, isLogged,",
+                            "storage, read, zxid + 1, isLogged,"))),
             entry(
                     Mutant.ANSWERED_BEFORE_COMMIT,
                     List.of(new Edit(
@@ -168,8 +171,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "SessionLifecycle",
-                            "expiry.touch(session.id(), session.timeoutMillis(), millis)",
-                            "expiry.touch(session.id(), session.timeoutMillis(), millis - session.timeoutMillis())"))),
+                            "session.loggedTimeoutMillis()), millis)",
+                            "session.loggedTimeoutMillis()), millis - session.timeoutMillis())"))),
             entry(
                     Mutant.WATCH_AFTER_REPLY,
                     List.of(
