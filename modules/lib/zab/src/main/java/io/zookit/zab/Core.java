@@ -64,6 +64,9 @@ final class Core {
     /** The leader designated by a reconfiguration or a leader transfer. Cleared by the next vote. */
     private long designated = Membership.NO_SERVER;
 
+    /** Until when this server is no candidate, unless it receives a vote earlier. */
+    private long isolatedUntilMillis = Long.MIN_VALUE;
+
     private boolean served;
     private boolean wantsSnapshot;
 
@@ -317,6 +320,26 @@ final class Core {
         log.discard();
         election.vote(new Vote(Membership.NO_SERVER, Long.MIN_VALUE, Long.MIN_VALUE));
         become(new Looking(this));
+    }
+
+    /**
+     * Starts an election after this leader has stopped receiving from its quorum. Its own messages may still arrive. The
+     * other servers would then elect it again and wait for it in vain, so it is no candidate for one tick, or until a
+     * vote shows that it can receive.
+     */
+    void startElectionAfterSilence(String reason) {
+        isolatedUntilMillis = nowMillis + settings.tickTimeMillis();
+        startElection(reason);
+    }
+
+    /** Records that a vote has arrived. */
+    void voteArrived() {
+        isolatedUntilMillis = Long.MIN_VALUE;
+    }
+
+    /** Returns whether this server could not lead now, because its storage is stalled or it may be unable to receive. */
+    boolean cannotLead() {
+        return storageIsStalled() || nowMillis < isolatedUntilMillis;
     }
 
     /** Starts a new election in which the first vote is for the given server. */

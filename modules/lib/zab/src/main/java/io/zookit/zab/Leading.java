@@ -520,7 +520,7 @@ final class Leading extends ActiveRole {
             publisher.publishIfDue();
         }
         if (monitor.tick()) {
-            core.startElection("this leader has received no heartbeats from a quorum");
+            core.startElectionAfterSilence("this leader has received no heartbeats from a quorum");
             return;
         }
         if (core.nowMillis() >= pingMillis) {
@@ -532,7 +532,7 @@ final class Leading extends ActiveRole {
             synchronization.resumeThrottled();
             boolean quorate = !serves() || core.quorum().holds(learners::hasHistory);
             if (wholeTick && !quorate) {
-                core.startElection("this leader has lost its quorum");
+                core.startElectionAfterSilence("this leader has lost its quorum");
             }
         }
         transfer.proceed();

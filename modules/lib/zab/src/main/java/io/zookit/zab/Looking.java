@@ -48,7 +48,7 @@ final class Looking extends ActiveRole {
 
     private boolean voting;
 
-    /** Whether the storage was stalled when this server last voted. */
+    /** Whether this server was unable to lead when this server last voted. */
     private boolean hung;
 
     private long beginMillis;
@@ -87,11 +87,8 @@ final class Looking extends ActiveRole {
         }
         if (!voting) {
             beginIfReady();
-        } else if (hung != core.storageIsStalled()) {
-            hung = !hung;
-            core.help(Membership.NO_SERVER);
-            initial = ownVote();
-            propose(initial);
+        } else if (hung != core.cannotLead()) {
+            voteAgain();
         } else if (core.nowMillis() >= decideMillis) {
             decide(core.election.vote(), core.election.round());
         } else if (core.nowMillis() >= notifyMillis) {
@@ -104,6 +101,14 @@ final class Looking extends ActiveRole {
         if (linksAreDue && core.role() == this) {
             core.election.probeSilentVoters();
         }
+    }
+
+    /** Replaces this server's vote after it has become able or unable to lead. */
+    private void voteAgain() {
+        hung = !hung;
+        core.help(Membership.NO_SERVER);
+        initial = ownVote();
+        propose(initial);
     }
 
     /** Checks the links at a fixed interval, independent of the vote backoff, to detect a recovered network quickly. */
@@ -139,7 +144,7 @@ final class Looking extends ActiveRole {
         voting = true;
         core.epochs.raiseTo(core.epochOfLog());
         core.election.round(core.election.round() + 1);
-        hung = core.storageIsStalled();
+        hung = core.cannotLead();
         core.help(Membership.NO_SERVER);
         initial = ownVote();
         designated = core.takeDesignated();
@@ -208,6 +213,13 @@ final class Looking extends ActiveRole {
 
     @Override
     void voteReceived(long serverId, ElectionNotification vote) {
+        core.voteArrived();
+        if (voting && hung && !core.cannotLead()) {
+            voteAgain();
+            if (core.role() != this) {
+                return;
+            }
+        }
         if (!voting) {
             if (vote.round() != Election.NO_ROUND) {
                 early.put(serverId, vote);
@@ -255,7 +267,7 @@ final class Looking extends ActiveRole {
     /**
      * Records that a voter neither votes for a candidate nor is a candidate itself.
      *
-     * @param hasLostData true if it abstains because it has lost data; false if its storage is stalled, in which case
+     * @param hasLostData true if it abstains because it has lost data; false if it is unable to lead, in which case
      *     its history may be the newest
      */
     private void abstains(long serverId, boolean hasLostData) {

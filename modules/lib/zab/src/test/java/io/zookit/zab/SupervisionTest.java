@@ -64,6 +64,20 @@ class SupervisionTest {
     }
 
     @Test
+    void aLeaderThatCanSendButNotReceiveIsNotElectedAgain() {
+        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster.Server deaf = cluster.leader();
+        followers(cluster).forEach(follower -> cluster.silenced.add(List.of(follower.id, deaf.id)));
+        cluster.run(2500);
+        assertEquals(PeerState.LOOKING, deaf.served);
+        assertEquals(2, cluster.served(), cluster.trace.toString());
+
+        cluster.silenced.clear();
+        cluster.run(5000);
+        assertEquals(PeerState.FOLLOWING, deaf.served);
+    }
+
+    @Test
     void aFollowerThatAloneMissesTheLeaderStaysUntilTheSyncLimit() {
         Cluster cluster = started(Cluster.threeVoters(), Map.of());
         Cluster.Server leader = cluster.leader();
