@@ -28,7 +28,6 @@ import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
-import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.pipeline.snapshot.Recovery;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.state.ReplicaState;
@@ -114,7 +113,7 @@ public final class Pipeline implements AutoCloseable {
         RingBuffer<LogEvent> log = RingBuffer.createMultiProducer(LogEvent::new, options.logRingSize(), logWait);
         this.tasks = new StateTaskQueue(executor::schedule);
         EnsembleConsensus ensemble = parts.consensus() instanceof EnsembleConsensus member ? member : null;
-        this.role = new ServerRole(ensemble == null, options.ensemble().sessionScope() != SessionScope.GLOBAL);
+        this.role = new ServerRole(ensemble == null);
         // An ensemble member retains log records for learners, so each record needs its own array.
         RecordRing records = new RecordRing(role.isStandalone() ? RecordRing.BYTES : 0);
         this.logQueue = new LogQueue(log, logWait, records, parts.workers()::pause);

@@ -1,9 +1,11 @@
 package io.zookit.pipeline.connection;
 
 import io.zookit.model.Id;
+import io.zookit.model.OpCode;
 import io.zookit.monitoring.CommandClient;
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.operation.Caller;
+import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.OpenExchange;
@@ -17,6 +19,7 @@ import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -201,6 +204,33 @@ public final class ClientConnection implements Caller, CommandClient {
      */
     public boolean hasLeaseAt(long receivedNanos) {
         return receivedNanos <= leaseEndNanos;
+    }
+
+    /** Adds a received request to the queue. */
+    public void enqueue(Request request) {
+        if (mayOvertake(request)) {
+            queue().addFirst(request);
+        } else {
+            queue().add(request);
+        }
+    }
+
+    /**
+     * Returns whether a request is a ping that may get its response ahead of an earlier write or sync, because that has
+     * been pending for an eighth of the session timeout. The client would otherwise reconnect, which also waits for the
+     * disks of a quorum and can cost it its session. This needs a lease, which shows that the delay is not due to a lost
+     * leader.
+     */
+    public boolean mayOvertake(Request request) {
+        if (request.code() != OpCode.PING || leaseEndNanos == Long.MAX_VALUE || session == null) {
+            return false;
+        }
+        Request oldest =
+                waitingCount() == 0 ? queue().first() : waiting().element().request();
+        return oldest != null
+                && oldest.needsLeader()
+                && request.receivedNanos() - oldest.receivedNanos()
+                        >= TimeUnit.MILLISECONDS.toNanos(session.timeoutMillis()) / 8;
     }
 
     /** Sets the end of the lease on the monotonic clock. A connection needs no lease until this is called. */

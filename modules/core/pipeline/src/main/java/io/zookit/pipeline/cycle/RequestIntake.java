@@ -110,7 +110,7 @@ public final class RequestIntake {
         sessions.markActive(connection);
         RequestQueue queue = connection.queue();
         switch (event.kind()) {
-            case REQUEST -> queue.add(event.request());
+            case REQUEST -> connection.enqueue(event.request());
             case CONNECT -> queue.connect(event.connectRequest());
             case AUTHENTICATED ->
                 queue.authentication(

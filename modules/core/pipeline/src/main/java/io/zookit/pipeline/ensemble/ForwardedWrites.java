@@ -33,8 +33,7 @@ public final class ForwardedWrites implements WritePath {
     @Override
     public void write(ClientConnection connection, WriteRequest<?> request) {
         RequestBody body = request.body();
-        if (request.undecoded() == null
-                || (body != null && body.usesExtension() && !leaderHasExtensions.getAsBoolean())) {
+        if (body != null && body.usesExtension() && !leaderHasExtensions.getAsBoolean()) {
             drop(connection, request);
         } else if (body == null) {
             // Reject a malformed write locally. If it were forwarded, an Apache ZooKeeper leader would respond with a
@@ -47,11 +46,7 @@ public final class ForwardedWrites implements WritePath {
 
     @Override
     public void sync(ClientConnection connection, Request request) {
-        if (request.undecoded() == null) {
-            drop(connection, request);
-        } else {
-            forwarder.sync(connection, request);
-        }
+        forwarder.sync(connection, request);
     }
 
     @Override
@@ -64,10 +59,7 @@ public final class ForwardedWrites implements WritePath {
         forwarder.create(session.id(), session.timeoutMillis());
     }
 
-    /**
-     * Closes the connection of a request that cannot be forwarded. Either its raw bytes were not kept, because it was
-     * decoded while this server was the leader, or the leader lacks its protocol extension.
-     */
+    /** Closes the connection of a request that cannot be forwarded, because the leader lacks its protocol extension. */
     private void drop(ClientConnection connection, Request request) {
         connection.abandon();
         replies.close(connection);

@@ -127,7 +127,7 @@ public final class StartConditions {
         if (!(request instanceof ReadRequest<?> read)) {
             return hasCredit(connection);
         }
-        if (read.needsLeader()) {
+        if (read.needsLeader() || connection.mayOvertake(read)) {
             return true;
         }
         return connection.waitingCount() == 0 ? hasMemory(connection, read) : mayStartEarly(connection, read);

@@ -96,7 +96,8 @@ public final class ResponseSequencer {
      * @param readyZxid the zxid that must be applied before the response
      */
     public void respondOrQueue(ClientConnection connection, Request request, long readyZxid) {
-        if (connection.waitingCount() == 0 && readyZxid <= state.tree().lastZxid()) {
+        if ((connection.waitingCount() == 0 || connection.mayOvertake(request))
+                && readyZxid <= state.tree().lastZxid()) {
             respond(connection, (ReadRequest<?>) request);
             return;
         }

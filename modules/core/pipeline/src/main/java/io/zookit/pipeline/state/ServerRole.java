@@ -15,7 +15,6 @@ import java.util.Locale;
  */
 public final class ServerRole {
     private final boolean standalone;
-    private final boolean retriesAfterLeading;
     private volatile Role role = Role.LOOKING;
     private volatile long firstZxid;
     private volatile boolean readOnly;
@@ -29,17 +28,6 @@ public final class ServerRole {
      * @param standalone whether the server is standalone
      */
     public ServerRole(boolean standalone) {
-        this(standalone, false);
-    }
-
-    /**
-     * Creates the role of a server that has no leader yet.
-     *
-     * @param retriesAfterLeading whether a former leader forwards the writes that it could not commit, instead of
-     *     closing their connections. That costs a copy of each write, but a local session rarely survives a disconnect
-     */
-    public ServerRole(boolean standalone, boolean retriesAfterLeading) {
-        this.retriesAfterLeading = retriesAfterLeading;
         this.standalone = standalone;
     }
 
@@ -130,11 +118,11 @@ public final class ServerRole {
     }
 
     /**
-     * Returns whether a request that arrives now may have to be forwarded. This includes the time during an election,
-     * which another server may win.
+     * Returns whether a request that arrives now may have to be forwarded. That also applies on a leader, which retries
+     * its uncommitted writes with its successor.
      */
     public boolean mayForward() {
-        return !standalone && (role != Role.LEADING || retriesAfterLeading);
+        return !standalone;
     }
 
     /** Returns ZooKeeper's name for the role, such as {@code leading}. */

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.operation.Limit;
+import io.zookit.operation.Operation;
+import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
@@ -18,12 +20,15 @@ import io.zookit.pipeline.prepare.StartConditions;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.JuteWriter;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestSchedulerTest {
     private static final int MEGABYTE = 1 << 20;
@@ -129,6 +134,34 @@ class RequestSchedulerTest {
 
     private static int queued(Client client) {
         return client.connection.queue().size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200})
+    void aPingOvertakesStalledWritesWhileTheSessionHasALease(int writes) {
+        Client client = open();
+        client.connection.leaseEndNanos(Long.MAX_VALUE - 1);
+        for (int i = 0; i < writes; i++) {
+            Operation<?> create = new Operations().find(OpCode.CREATE.code());
+            ByteBuffer body = ByteBuffer.wrap(PipelineFixture.create("/n" + i, false));
+            receive(client, Request.decode(create, i, body, fixture.clock.monotonicNanos(), true));
+        }
+        receive(client, fixture.receive(OpCode.PING));
+        assertEquals(0, responses(client));
+        fixture.clock.forward(PipelineFixture.TIMEOUT_MILLIS / 4);
+        receive(client, fixture.receive(OpCode.PING));
+        assertEquals(1, responses(client));
+
+        client.connection.leaseEndNanos(Long.MIN_VALUE);
+        receive(client, fixture.receive(OpCode.PING));
+        assertEquals(1, responses(client));
+    }
+
+    private void receive(Client client, Request request) {
+        fixture.memory.chargeRequest(client.connection.memory(), request.heapBytes());
+        client.connection.enqueue(request);
+        fixture.runQueue.wake(client.connection);
+        cycle();
     }
 
     @Test
