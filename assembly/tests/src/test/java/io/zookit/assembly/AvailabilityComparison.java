@@ -120,9 +120,7 @@ final class AvailabilityComparison {
             List<Disruption> apache = same.stream().map(Row::apache).toList();
             table.append("| ").append(fault);
             for (ToLongFunction<Disruption> count : List.<ToLongFunction<Disruption>>of(
-                    each -> each.lostSessions().size(),
-                    each -> each.disconnects().size(),
-                    Disruption::failedRequests)) {
+                    Disruption::lostResidentSessions, each -> each.disconnects().size(), Disruption::failedRequests)) {
                 table.append(" | %d / %d".formatted(median(zookit, count), median(apache, count)));
             }
             table.append(" | %s / %s |\n"

@@ -9,12 +9,12 @@ import java.util.List;
  */
 record Disruption(List<LostSession> lostSessions, List<Disconnect> disconnects, long longestPauseMillis) {
     /**
-     * A session that expired.
+     * A session that expired, or that its client gave up. Those of roamers are included, because they must survive too.
      *
      * @param home the member that the client prefers
      * @param local whether the session may have been a local session
      */
-    record LostSession(String client, Member home, boolean local) {
+    record LostSession(String client, WorkloadClient.Role role, Member home, boolean local) {
         @Override
         public String toString() {
             return client + (local ? " (local session)" : "");
@@ -28,6 +28,12 @@ record Disruption(List<LostSession> lostSessions, List<Disconnect> disconnects, 
      */
     record Disconnect(String client, int server, String cause, int failedRequests) {}
 
+    long lostResidentSessions() {
+        return lostSessions.stream()
+                .filter(session -> session.role().isResident())
+                .count();
+    }
+
     int failedRequests() {
         return disconnects.stream().mapToInt(Disconnect::failedRequests).sum();
     }
@@ -35,6 +41,6 @@ record Disruption(List<LostSession> lostSessions, List<Disconnect> disconnects, 
     @Override
     public String toString() {
         return "%d lost sessions, %d disconnects, %d failed requests, longest pause %d ms"
-                .formatted(lostSessions.size(), disconnects.size(), failedRequests(), longestPauseMillis);
+                .formatted(lostResidentSessions(), disconnects.size(), failedRequests(), longestPauseMillis);
     }
 }

@@ -212,7 +212,7 @@ final class WorkloadClient {
     private void loseSession() {
         if (session != null && (role.isResident() || !mayBeLocal())) {
             String name = "%s, session 0x%x, at server %d".formatted(name(), session.id(), member.id());
-            workload.disruption().add(new Disruption.LostSession(name, home, mayBeLocal()));
+            workload.disruption().add(new Disruption.LostSession(name, role, home, mayBeLocal()));
         }
         forgetSession();
     }
@@ -228,7 +228,7 @@ final class WorkloadClient {
         long connectedNanos = System.nanoTime();
         int stayMillis = random.nextInt(STAY_MILLIS_MAX);
         long sentNanos = connectedNanos - MILLISECONDS.toNanos(paceMillis);
-        connection.send(session.restoreWatches());
+        connection.send(session.connected(member));
         while (!closed) {
             if (role.isResident() && homing) {
                 if (member != home) {
@@ -289,6 +289,11 @@ final class WorkloadClient {
     private void responded(ClientFrame.Reply reply, boolean readOnly) throws IOException {
         if (CLOSING_ERRORS.contains(reply.error())) {
             throw new IOException("a request failed with " + reply.error());
+        }
+        // Apache ZooKeeper omits the response to a request of a moved session, and may send later ones before it
+        // disconnects.
+        if (member.kind() == Member.Kind.APACHE && !session.isNextResponse(reply)) {
+            throw new IOException("the server skipped a response");
         }
         WorkloadSession.Pending request = session.responded(reply, member, readOnly);
         ephemeralOwner = session.ownsEphemeral() ? session.id() : 0;

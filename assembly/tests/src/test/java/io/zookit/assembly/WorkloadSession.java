@@ -57,6 +57,8 @@ final class WorkloadSession {
     private boolean ownsEphemeral;
     private int privateZnodes;
     private int nextXid = 1;
+    private int lostRequests;
+    private boolean lastMemberToleratesReuse;
     private int values;
     private int sharedVersion;
     private long lastZxid;
@@ -97,10 +99,23 @@ final class WorkloadSession {
         return pending.size();
     }
 
+    boolean isNextResponse(ClientFrame.Reply reply) {
+        return pending.element().xid() == reply.xid();
+    }
+
     // ---- requests
 
-    /** Returns the frames with which a new connection starts. */
-    List<ClientFrame> restoreWatches() {
+    /**
+     * Returns the frames with which a new connection starts. Between Zookit members, the connection reuses the xids of the requests that were lost,
+     * as clients do that count per connection. An Apache ZooKeeper member would confuse the results of the two requests.
+     */
+    List<ClientFrame> connected(Member member) {
+        boolean toleratesReuse = member.kind() == Member.Kind.OURS;
+        if (toleratesReuse && lastMemberToleratesReuse) {
+            nextXid -= lostRequests;
+        }
+        lastMemberToleratesReuse = toleratesReuse;
+        lostRequests = 0;
         return watchedZxid == 0 ? List.of() : List.of(new ClientFrame.Rewatch(lastZxid, List.of(BEACON), List.of()));
     }
 
@@ -261,7 +276,7 @@ final class WorkloadSession {
     }
 
     /**
-     * Records the end of a connection. The next connection reuses the xids of the pending requests, as clients do that count per connection.
+     * Records the end of a connection.
      *
      * @param ordered whether the ensemble guarantees that pending writes execute before the requests of the next connection, or never
      */
@@ -281,7 +296,7 @@ final class WorkloadSession {
                         Operation.unanswered(client, request.sentNanos(), SharedZnodeRequests.question(operation)));
             }
         }
-        nextXid -= pending.size();
+        lostRequests += pending.size();
         pending.clear();
     }
 }
