@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The DECODE stage. Splits the received bytes into frames, decodes each frame into a request, and publishes it to the
  * request ring, the queue that the state thread reads. Runs on the connection's transport thread and never blocks: if
- * the ring is full or too many bytes are in flight, reading from the connection pauses until there is capacity.
+ * the ring is full or the request has no memory, reading from the connection pauses until there is capacity.
  *
  * <p>As in ZooKeeper, the first four bytes of a connection can be a four-letter command instead of a frame length.
  * These commands have a separate queue.

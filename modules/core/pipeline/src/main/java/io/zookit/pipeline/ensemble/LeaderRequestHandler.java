@@ -139,7 +139,7 @@ public final class LeaderRequestHandler {
         }
     }
 
-    /** Sends the revalidation responses that are due, and processes queued requests while proposal credits last. */
+    /** Sends the revalidation responses that are due, and processes as many queued requests as learners get credits. */
     public void processQueued() {
         confirm();
         for (int left = proposals.creditsForLearners();

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param requiredSchemes a client's requests are rejected unless it has an identity of one of these schemes; empty
  *     to serve all clients ({@code enforce.auth.schemes})
  * @param enforceQuota whether a write that exceeds a hard quota fails
- * @param largeRequestBytes the length above which a request counts against the limit for bytes in flight
+ * @param largeRequestBytes the length up to which a request may use the reserve of the {@link MemoryAccount}
  * @param waitMillisMax the longest time that a request may be queued before it is processed, or 0 for no limit
  *     ({@code throttled_op_wait_time})
  * @param staleness determines which requests are dropped as stale ({@code request_throttle_drop_stale})
@@ -36,10 +36,7 @@ public record Limits(
         RateRules rates,
         SizeLimits sizes,
         ErrorCode capacityError) {
-    /**
-     * The length up to which a request counts as small. The number of slots in the request ring buffer sufficiently
-     * bounds the memory of small requests, so they need no byte limit.
-     */
+    /** The default length up to which a request counts as small. */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 
     /** Creates limits that restrict neither watch memory nor multiRead. */

@@ -410,8 +410,7 @@ public final class SessionLifecycle {
     /**
      * Expires the sessions that have timed out. Global sessions are closed while proposal credits last.
      *
-     * @param takenMillis the time up to which all received requests have been consumed; later ones may still be
-     *     queued
+     * @param takenMillis the time up to which all received requests have counted as activity
      */
     public void expire(long takenMillis) {
         long deadlineMillis = nextDeadlineMillis();
