@@ -116,7 +116,6 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>

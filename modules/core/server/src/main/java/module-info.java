@@ -3,10 +3,12 @@ module io.zookit.server {
     requires transitive io.zookit.config;
     requires transitive io.zookit.kernel;
     requires io.zookit.history;
+    requires transitive io.zookit.model;
     requires io.zookit.pipeline;
     requires io.zookit.session;
     requires io.zookit.spi;
     requires io.zookit.status;
+    requires io.zookit.wire;
     requires org.slf4j;
     requires java.management;
     requires jdk.management;

@@ -6,6 +6,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
+import io.zookit.model.ReloadReport;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ControlRequest;
@@ -549,8 +550,24 @@ public final class Client implements AutoCloseable {
         return control(ControlRequest.DRAIN, draining ? 1 : 0);
     }
 
+    /**
+     * Makes the connected server read its configuration file again and apply the changes of its limits and superusers.
+     * Requires a Zookit server and write permission on {@code /zookeeper/config}, or a superuser if the server skips ACLs.
+     *
+     * @param dryRun whether only to validate the file and to list the changes
+     */
+    public CompletableFuture<ReloadReport> reload(boolean dryRun) {
+        ResponseFuture<ReloadReport> report = new ResponseFuture<>(driver::isCallbackThread, false);
+        new ReloadPoller(this, report).start(dryRun);
+        return report;
+    }
+
     private CompletableFuture<Boolean> control(int action, long argument) {
-        Call<Boolean> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), response -> true);
+        return control(action, argument, response -> true);
+    }
+
+    <T> CompletableFuture<T> control(int action, long argument, Call.Decoder<T> decoder) {
+        Call<T> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), decoder);
         call.number = ControlRequest.NUMBER;
         return send(call);
     }

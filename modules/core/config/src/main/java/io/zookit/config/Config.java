@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The configuration of one server. Immutable and thread-safe. Reading always produces a complete configuration: an
@@ -32,6 +34,7 @@ public final class Config {
     private final Ensemble ensemble;
     private final ClientListener clients;
     private final List<Problem> problems;
+    private final Map<String, String> systemProperties;
 
     private Config(
             List<ConfigEntry> written, Map<String, String> systemProperties, List<Problem> found, boolean whole) {
@@ -45,6 +48,39 @@ public final class Config {
             ConfigChecks.check(this, problems);
         }
         this.problems = List.copyOf(problems);
+        this.systemProperties = Map.copyOf(systemProperties);
+    }
+
+    private Config(Config base, Map<String, ConfigEntry> entries) {
+        List<Problem> found = new ArrayList<>();
+        this.entries = Collections.unmodifiableMap(entries);
+        this.values = new Values(entries, found);
+        this.ensemble = base.ensemble;
+        this.clients = base.clients;
+        this.problems = List.copyOf(found);
+        this.systemProperties = base.systemProperties;
+    }
+
+    /**
+     * Reads this configuration's file again, with the same system properties. Returns empty if the configuration was
+     * not read from a file.
+     */
+    public Optional<Config> readAgain() {
+        return text("config.file").map(file -> read(List.of(file), systemProperties));
+    }
+
+    /**
+     * Returns a copy in which some keys have the values of another configuration, or are unset if that configuration
+     * does not set them. The ensemble and the client addresses remain those of this configuration. The
+     * {@linkplain #problems problems} of the copy are only those of individual values.
+     */
+    public Config withKeysOf(Config other, Predicate<String> keys) {
+        Map<String, ConfigEntry> merged = new LinkedHashMap<>(entries);
+        merged.keySet().removeIf(keys);
+        other.entries().stream()
+                .filter(entry -> keys.test(entry.key()))
+                .forEach(entry -> merged.put(entry.key(), entry));
+        return new Config(this, merged);
     }
 
     /**

@@ -15,9 +15,12 @@ import io.zookit.kernel.settings.PortConflicts;
 import io.zookit.kernel.settings.SchemeNames;
 import io.zookit.kernel.settings.Selection;
 import io.zookit.kernel.settings.SettingKeys;
+import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
+import io.zookit.spi.auth.IdentityGrant;
+import io.zookit.spi.auth.IdentityGrantProvider;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +96,13 @@ final class PluginAssembler {
             products.putAll(makeAll(settings));
             SchemeNames.check(products, problems);
         });
-        return new Plugins(products, Plugins.installed(discovery), numbers, blame, surroundings.serverName());
+        return new Plugins(
+                products,
+                Plugins.installed(discovery),
+                numbers,
+                blame,
+                surroundings.serverName(),
+                new LoadedPlugins(Set.copyOf(chosen.keySet()), discovery, source));
     }
 
     /** Returns whether all kinds are loaded, as for a server. A tool may load only some. */
@@ -154,7 +163,12 @@ final class PluginAssembler {
         settings.forEach((candidate, declared) -> {
             PluginSettings values = new PluginSettings(candidate.name(), declared, config, problems);
             try {
-                products.put(candidate, make(candidate, values, random.split()));
+                Object product = make(candidate, values, random.split());
+                boolean reloadable =
+                        candidate.provider() instanceof IdentityGrantProvider provider && provider.reloadable();
+                products.put(
+                        candidate,
+                        reloadable ? reloadable(candidate, declared, values, (IdentityGrant) product) : product);
             } catch (SettingException invalid) {
                 refused = invalid;
                 problems.add(Problem.error(String.valueOf(invalid.getMessage())));
@@ -165,6 +179,19 @@ final class PluginAssembler {
             }
         });
         return products;
+    }
+
+    private ReloadableGrant reloadable(
+            DiscoveredPlugin plugin, List<Setting> declared, PluginSettings values, IdentityGrant first) {
+        if (first instanceof Lifecycle) {
+            throw new IllegalStateException("a reloadable grant must not implement Lifecycle");
+        }
+        return new ReloadableGrant(first, key -> values.reads(declared, key), changed -> {
+            // The server validates the whole configuration first, which reports these problems.
+            PluginSettings settings = new PluginSettings(plugin.name(), declared, changed, new ArrayList<>());
+            return (IdentityGrant) new PluginAssembler(changed, surroundings, kinds)
+                    .make(plugin, settings, new SplittableRandom(surroundings.randomSeed()));
+        });
     }
 
     private Object make(DiscoveredPlugin candidate, PluginSettings values, RandomGenerator random) {

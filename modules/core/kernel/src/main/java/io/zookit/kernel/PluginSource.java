@@ -12,7 +12,8 @@ public sealed interface PluginSource
                 PluginSource.LayerServices,
                 PluginSource.Instances,
                 PluginSource.Several,
-                ReadDirectories {
+                ReadDirectories,
+                LoadedPlugins {
     /**
      * A directory with one subdirectory per plugin, which contains the plugin's jar and its dependencies. Each selected
      * plugin is loaded in its own module layer. Requires a server that runs from the module path.

@@ -13,6 +13,9 @@ final class PluginSources {
 
     /** Discovers the selected plugins, loading as few others as possible. */
     static Discovery find(PluginSource source, Set<PluginName> wanted, List<Problem> problems) {
+        if (source instanceof LoadedPlugins loaded && loaded.selection().equals(wanted)) {
+            return loaded.discovery();
+        }
         Discovery discovery = new Discovery(wanted, problems);
         add(source, discovery, problems);
         discovery.loadSelected();
@@ -38,6 +41,8 @@ final class PluginSources {
             discovery.addCandidates(ProviderLoader.ofApplication(services.layer(), problems));
         } else if (source instanceof PluginSource.Instances instances) {
             discovery.addCandidates(ProviderLoader.ofInstances(instances.providers(), problems));
+        } else if (source instanceof LoadedPlugins loaded) {
+            add(loaded.origin(), discovery, problems);
         } else if (source instanceof PluginSource.Several several) {
             for (PluginSource each : several.sources()) {
                 add(each, discovery, problems);

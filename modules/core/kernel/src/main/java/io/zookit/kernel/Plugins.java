@@ -64,13 +64,16 @@ public final class Plugins {
     private final PluginMetrics numbers;
     private final StackAttribution blame;
     private final String serverName;
+    private final PluginSource loaded;
 
     Plugins(
             Map<DiscoveredPlugin, Object> products,
             List<InstalledPlugin> installed,
             PluginMetrics numbers,
             StackAttribution blame,
-            String serverName) {
+            String serverName,
+            PluginSource loaded) {
+        this.loaded = loaded;
         this.products = products;
         this.installed = installed;
         this.numbers = numbers;
@@ -290,6 +293,29 @@ public final class Plugins {
     /** Returns the identity grants, in configuration order. */
     public List<IdentityGrant> grants() {
         return all(IdentityGrant.class);
+    }
+
+    /** Returns a source that reuses the classes of these plugins, to {@linkplain #check check} a changed configuration. */
+    public PluginSource loaded() {
+        return loaded;
+    }
+
+    /** Returns whether a configuration key is a setting of a plugin that can be reloaded. */
+    public boolean isReloadable(String key) {
+        return all(ReloadableGrant.class).stream().anyMatch(grant -> grant.reads(key));
+    }
+
+    /**
+     * Creates the reloadable plugins for a changed configuration, without using them yet.
+     *
+     * @return the action that puts them into effect, which does not fail
+     * @throws SettingException if a plugin rejects its settings
+     */
+    public Runnable prepareReload(Config config) {
+        List<Runnable> replacements = all(ReloadableGrant.class).stream()
+                .map(grant -> grant.prepare(config))
+                .toList();
+        return () -> replacements.forEach(Runnable::run);
     }
 
     /**

@@ -43,6 +43,11 @@ public final class AccessControl {
         return isOpen(acl) || singleCheck().allows(acl, permission, identities);
     }
 
+    /** Returns whether ACL checks are disabled ({@code skipACL}). */
+    boolean skipsAcls() {
+        return skip;
+    }
+
     private AccessCheck singleCheck() {
         return new AccessCheck(this, (limit, message) -> {});
     }

@@ -3,11 +3,14 @@ package io.zookit.operation;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
+import io.zookit.model.ReloadReport;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.Znode;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.ReloadReportCodec;
+import java.util.OptionalLong;
 
 /**
  * Handles an operator's request to transfer leadership or to drain a server ({@link ControlRequest}). The request acts
@@ -18,8 +21,10 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
     record Control(int action, long argument) implements RequestBody {}
 
     private final MemberControl member;
+    private final ReloadControl reloads;
 
-    ControlOperation(MemberControl member) {
+    ControlOperation(MemberControl member, ReloadControl reloads) {
+        this.reloads = reloads;
         this.member = member;
     }
 
@@ -45,7 +50,33 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
             case ControlRequest.TRANSFER_LEADERSHIP -> member.transferLeadership(argument, caller);
             case ControlRequest.DRAIN ->
                 argument == 0 || argument == 1 ? member.drain(argument == 1, caller) : ErrorCode.BAD_ARGUMENTS;
+            case ControlRequest.RELOAD -> mayReload(context) ? startReload(argument, caller, reply) : ErrorCode.NO_AUTH;
+            case ControlRequest.RELOAD_RESULT -> mayReload(context) ? writeReport(argument, reply) : ErrorCode.NO_AUTH;
             default -> ErrorCode.UNIMPLEMENTED;
         };
+    }
+
+    /** With {@code skipACL}, every client can change the ACL of the config znode, so only a superuser may reload. */
+    private static boolean mayReload(ReadContext context) {
+        return !context.access().skipsAcls()
+                || AccessControl.isSuper(context.caller().identities());
+    }
+
+    private ErrorCode startReload(long argument, Caller caller, JuteWriter reply) {
+        if (argument != 0 && argument != 1) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
+        OptionalLong id = reloads.start(argument == 1, caller);
+        id.ifPresent(reply::writeLong);
+        return id.isPresent() ? ErrorCode.OK : ErrorCode.THROTTLED_OP;
+    }
+
+    private ErrorCode writeReport(long id, JuteWriter reply) {
+        ReloadReport report = reloads.report(id);
+        reply.writeBoolean(report != null);
+        if (report != null) {
+            ReloadReportCodec.write(reply, report);
+        }
+        return ErrorCode.OK;
     }
 }

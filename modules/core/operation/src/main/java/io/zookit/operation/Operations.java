@@ -23,9 +23,14 @@ public final class Operations {
 
     /** Registers the operations of the client protocol and its extensions. */
     public Operations(MemberControl member, Extensions extensions) {
+        this(member, ReloadControl.NONE, extensions);
+    }
+
+    /** Creates the operations of a server that can reload its configuration. */
+    public Operations(MemberControl member, ReloadControl reloads, Extensions extensions) {
         this.extensions = extensions;
         extendedMultiRead = new ExtendedMultiReadOperation(extensions);
-        control = new ControlOperation(member);
+        control = new ControlOperation(member, reloads);
         Map<OpCode, WriteOperation<?>> partsOfMulti = new EnumMap<>(OpCode.class);
         List<WriteOperation<?>> writes = List.of(
                 new CreateOperation(OpCode.CREATE),

@@ -20,12 +20,15 @@ import io.zookit.pipeline.log.LogEvent;
 import io.zookit.pipeline.log.LogQueue;
 import io.zookit.pipeline.log.LogWaitStrategy;
 import io.zookit.pipeline.log.RecordRing;
+import io.zookit.pipeline.reload.LiveSettings;
+import io.zookit.pipeline.reload.ReloadRequests;
 import io.zookit.pipeline.schedule.CycleTimer;
 import io.zookit.pipeline.schedule.RunningTask;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.setup.ClientAddresses;
+import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.Recovery;
@@ -37,6 +40,7 @@ import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.status.Endpoint;
 import io.zookit.tree.ChildListCache;
@@ -45,6 +49,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +83,8 @@ public final class Pipeline implements AutoCloseable {
     private final Inspection inspection;
     private final Statistics statistics;
     private final Administration administration;
+    private final ReloadRequests reloads;
+    private final LiveSettings live;
     private volatile boolean closed;
 
     /**
@@ -130,6 +137,8 @@ public final class Pipeline implements AutoCloseable {
         this.commandRunner = stages.commandRunner;
         this.snapshots = stages.snapshots;
         this.attributes = stages.attributes;
+        this.reloads = stages.reloads;
+        this.live = stages.live;
         this.clients = new ClientPort(parts.transport(), parts.workers());
         this.timer = new CycleTimer(parts.clock(), executor::schedule, parts.workers());
         StagesBuilder.Result built = ensemble == null
@@ -207,6 +216,34 @@ public final class Pipeline implements AutoCloseable {
         tasks.addAndSchedule(this::publishClientAddresses);
     }
 
+    /** Sets the reloader that authorized clients can invoke. */
+    public void reloader(ConfigReloader reloader) {
+        reloads.reloader(reloader);
+    }
+
+    /**
+     * Replaces the limits and the grants between two requests, and waits until that is done. See
+     * {@link LiveSettings#apply} for the parameters.
+     *
+     * @throws ServerBusyException if the state thread does not respond in time; nothing is changed
+     */
+    public void reload(PipelineOptions options, Runnable replaceGrants, long requesterId) {
+        AtomicBoolean decided = new AtomicBoolean();
+        try {
+            inspection.callOnStateThread(() -> {
+                if (decided.compareAndSet(false, true)) {
+                    live.apply(options, replaceGrants, requesterId);
+                }
+                return true;
+            });
+        } catch (ServerBusyException late) {
+            // The task is still queued. Cancel it, unless the state thread has already started it.
+            if (decided.compareAndSet(false, true)) {
+                throw late;
+            }
+        }
+    }
+
     private void publishClientAddresses() {
         InetSocketAddress secure = clients.secure().orElse(null);
         InetSocketAddress plain = clients.bound().equals(secure) ? null : clients.bound();
@@ -276,6 +313,7 @@ public final class Pipeline implements AutoCloseable {
         releaseConsensus();
         timer.close();
         administration.close();
+        reloads.close();
         commandRunner.close();
         authenticate.close();
         parts.consensus().close();

@@ -70,6 +70,8 @@ import io.zookit.pipeline.propose.LocalWrites;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
 import io.zookit.pipeline.propose.WritePath;
+import io.zookit.pipeline.reload.LiveSettings;
+import io.zookit.pipeline.reload.ReloadRequests;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.role.ConfigNodeUpdater;
 import io.zookit.pipeline.role.ContainerReaper;
@@ -135,6 +137,8 @@ final class StagesBuilder {
     final Snapshots snapshots;
     final FourLetterCommandRunner commandRunner;
     final MemberAttributes attributes;
+    final ReloadRequests reloads;
+    final LiveSettings live;
 
     private final PipelineParts parts;
     private final PipelineOptions options;
@@ -268,9 +272,10 @@ final class StagesBuilder {
         controller = ensemble == null
                 ? null
                 : new MemberController(server.role(), ensemble, this::connections, replies, tasks);
+        reloads = new ReloadRequests(parts.threads().apply("reload"), parts.random());
         decode = new DecodeStage(
                 ring.ring(),
-                new Operations(controller == null ? MemberControl.NONE : controller, extensions.extensions()),
+                new Operations(controller == null ? MemberControl.NONE : controller, reloads, extensions.extensions()),
                 new FourLetterCommands(options.words()),
                 authenticate,
                 server.role(),
@@ -317,6 +322,20 @@ final class StagesBuilder {
                 parts.random(),
                 new SnapshotOptions(options.snapshots(), options.snapshotsRetained(), options.digest()));
         heap = new HeapMonitor(limits.sizes().heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
+        live = new LiveSettings(grants, accept.connections(), replies);
+        live.onReload(this::reload);
+    }
+
+    private void reload(PipelineOptions changed) {
+        Limits limits = changed.limits();
+        accept.reload(changed);
+        memory.limits(changed.memory());
+        voterBudgets.own(limits.sizes().heap());
+        heap.heap(limits.sizes().heap());
+        dataLimit.error(limits.capacityError());
+        RequestLimits requestLimits = requestLimits(limits, violations);
+        responses.limits(requestLimits);
+        txnFactory.limits(requestLimits);
     }
 
     private Collection<ClientConnection> connections() {
@@ -508,6 +527,7 @@ final class StagesBuilder {
             Supplier<WritePath> writes) {
         ConnectRateLimiter rateLimiter =
                 new ConnectRateLimiter(new TokenBucket(options.limits().connections(), parts.random()), violations);
+        live.onReload(changed -> rateLimiter.rate(changed.limits().connections()));
         return new ConnectHandler(
                 server,
                 sessions,
@@ -526,6 +546,7 @@ final class StagesBuilder {
         RateLimits rates = new RateLimits(options.limits().rates(), users, new RateReport(violations));
         AdmissionControl admission = new AdmissionControl(
                 options.limits(), diskSpace, !server.role().isStandalone(), violations, rates, replies);
+        live.onReload(changed -> admission.reload(changed.limits()));
         return new RequestRouter(server.role(), sessions, admission, localSessions, writes, responses);
     }
 

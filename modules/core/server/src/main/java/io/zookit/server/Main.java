@@ -159,6 +159,23 @@ public final class Main {
     private static void serve(Config config, PluginSource source) {
         ZookitServer server = ZookitServer.start(config, source);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "zookit-shutdown"));
+        config.text("config.file")
+                .filter(file -> ReloadSocketFile.isSupported())
+                .ifPresent(file -> listenForReloads(Path.of(file), server));
         server.awaitStop();
+    }
+
+    private static void listenForReloads(Path configFile, ZookitServer server) {
+        try {
+            server.closeFirst(ReloadListener.start(
+                    ReloadSocketFile.of(ReloadSocketFile.ROOT, configFile),
+                    server.reloader(),
+                    new NamedThreads("local", "reload"))::close);
+        } catch (IOException unusable) {
+            LoggerFactory.getLogger(Main.class)
+                    .warn(
+                            "Cannot create the socket for local reloads: {}. Reload through the client port instead",
+                            unusable.toString());
+        }
     }
 }

@@ -56,6 +56,7 @@ final class ServerMachine implements Machine {
     private final FullCollections collections =
             new FullCollections(Runtime.getRuntime().maxMemory() / 100 * NEARLY_FULL_PERCENT);
     private final Config config;
+    private final Supplier<Config> running;
     private final ServerIdentity identity;
     private final HostName host;
     private final Map<String, String> systemProperties;
@@ -72,14 +73,15 @@ final class ServerMachine implements Machine {
      * @param plugins supplies the metric values that plugins have registered
      */
     ServerMachine(
-            Config config,
+            Supplier<Config> running,
             ServerIdentity identity,
             HostName host,
             Map<String, String> systemProperties,
             Supplier<InetSocketAddress> clients,
             Supplier<Optional<InetSocketAddress>> secureClients,
             Supplier<Map<String, List<Double>>> plugins) {
-        this.config = config;
+        this.config = running.get();
+        this.running = running;
         this.identity = identity;
         this.host = host;
         this.systemProperties = systemProperties;
@@ -118,7 +120,7 @@ final class ServerMachine implements Machine {
         lines.put("dataLogDir", files(config.dataLogDir()).toString());
         lines.put("dataLogSize", Long.toString(logBytes()));
         lines.put("tickTime", Integer.toString(config.tickTimeMillis()));
-        lines.put("maxClientCnxns", Integer.toString(config.maxClientCnxns()));
+        lines.put("maxClientCnxns", Integer.toString(running.get().maxClientCnxns()));
         lines.put("minSessionTimeout", Integer.toString(config.minSessionTimeoutMillis()));
         lines.put("maxSessionTimeout", Integer.toString(config.maxSessionTimeoutMillis()));
         lines.put("clientPortListenBacklog", Integer.toString(config.clientPortListenBacklog()));

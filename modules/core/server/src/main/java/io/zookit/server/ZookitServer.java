@@ -8,10 +8,12 @@ import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.Surroundings;
+import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.schedule.ThreadWorkers;
 import io.zookit.pipeline.setup.ClientAddresses;
+import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
@@ -26,6 +28,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -61,6 +64,7 @@ public final class ZookitServer implements AutoCloseable {
     private volatile Supplier<Optional<InetSocketAddress>> secureClientAddress = Optional::empty;
 
     private volatile Supplier<Role> role = () -> Role.LOOKING;
+    private volatile ConfigReloader reloader = (dryRun, sessionId) -> ReloadReport.failed("The server is starting.");
     /** Null until the plugins are created. */
     private volatile @Nullable Plugins plugins;
     /** The failure that stopped the server, or null if there was none. */
@@ -254,10 +258,15 @@ public final class ZookitServer implements AutoCloseable {
                 watched.recovery(),
                 this::fail,
                 audit);
-        return new Pipeline(parts, PipelineSettings.of(config, machine(config, identity, plugins)));
+        AtomicReference<Config> inEffect = new AtomicReference<>(config);
+        ServerMachine machine = machine(inEffect::get, identity, plugins);
+        Pipeline pipeline = new Pipeline(parts, PipelineSettings.of(config, machine));
+        reloader = new ServerReloader(inEffect, plugins, pipeline, machine);
+        pipeline.reloader(reloader);
+        return pipeline;
     }
 
-    private ServerMachine machine(Config config, ServerIdentity identity, Plugins plugins) {
+    private ServerMachine machine(Supplier<Config> config, ServerIdentity identity, Plugins plugins) {
         HostName host = HostName.ofMachine(new NamedThreads(name, "host-name"));
         return new ServerMachine(
                 config,
@@ -267,6 +276,20 @@ public final class ZookitServer implements AutoCloseable {
                 this::clientAddress,
                 this::secureClientAddress,
                 stalls.track(plugins::numbers));
+    }
+
+    /** Adds an action that runs at the start of the shutdown, while the data directory is still locked. */
+    void closeFirst(Runnable action) {
+        try {
+            running.push(action::run);
+        } catch (IllegalStateException alreadyStopped) {
+            action.run();
+        }
+    }
+
+    /** Returns the reloader of the configuration file. */
+    ConfigReloader reloader() {
+        return reloader;
     }
 
     /**

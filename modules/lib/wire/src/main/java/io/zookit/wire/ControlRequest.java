@@ -1,8 +1,11 @@
 package io.zookit.wire;
 
 /**
- * Constants for the request with which an operator transfers the leadership or drains a server of its clients. The
- * request body is an int action followed by a long argument, and the response has no body. Apache ZooKeeper has no such
+ * Constants for the request with which an operator transfers the leadership, drains a server or reloads its
+ * configuration. The request body is an int action followed by a long argument. The response has no body, unless the
+ * action describes one.
+ *
+ * <p>Apache ZooKeeper has no such
  * operation, so {@link io.zookit.model.OpCode} has no constant for it. Code that requires an opcode for this request
  * uses the notification opcode as a placeholder.
  */
@@ -21,6 +24,18 @@ public final class ControlRequest {
 
     /** Closes the server's client connections and rejects new ones if the argument is 1, and accepts clients again if it is 0. */
     public static final int DRAIN = 2;
+
+    /**
+     * Starts to reload the configuration if the argument is 0, and only to validate it if the argument is 1. The response is a
+     * long that identifies the reload.
+     */
+    public static final int RELOAD = 3;
+
+    /**
+     * Queries the reload that the argument identifies. The response is a boolean, which is followed by the
+     * {@linkplain ReloadReportCodec report} if the reload has completed.
+     */
+    public static final int RELOAD_RESULT = 4;
 
     private ControlRequest() {}
 }

@@ -79,6 +79,7 @@ class LayoutRulesTest {
                     Set.of(
                             "io.zookit.pipeline",
                             "io.zookit.status",
+                            "io.zookit.wire",
                             "io.zookit.history",
                             "io.zookit.kernel",
                             "io.zookit.config",

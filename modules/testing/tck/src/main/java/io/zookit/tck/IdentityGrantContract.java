@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Id;
+import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.auth.IdentityGrantProvider;
@@ -73,6 +74,11 @@ public abstract class IdentityGrantContract {
             assertEquals(granted, grant.grant(List.of(identity, STRANGER)), "before another identity");
             assertEquals(granted, newGrant().grant(List.of(identity)), "in another instance");
         }
+    }
+
+    @Test
+    void aReloadableGrantHasNoLifecycle() {
+        assertFalse(provider().reloadable() && newGrant() instanceof Lifecycle, "a replaced grant is not closed");
     }
 
     @Test

@@ -12,7 +12,7 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Monitor a running ensemble", List.of("status", "top")),
-            new Group("Change a running ensemble", List.of("move-leader", "drain", "member")),
+            new Group("Change a running ensemble", List.of("move-leader", "drain", "member", "reload")),
             new Group("Undo a mistake", List.of("history", "read", "export", "recover", "undelete")),
             new Group("Back up, restore and free disk space", List.of("backup", "restore", "purge")),
             new Group("Configure a server", List.of("check-config", "keys", "plugin")),

@@ -174,7 +174,7 @@ final class EnsembleAccess {
         }
     }
 
-    private static Optional<String> explain(ErrorCode code) {
+    static Optional<String> explain(ErrorCode code) {
         return Optional.ofNullable(
                 switch (code) {
                     case NO_AUTH ->

@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
             MoveLeaderCommand.class,
             DrainCommand.class,
             MemberCommand.class,
+            ReloadCommand.class,
             ConvertCommand.class,
             DumpCommand.class,
             VerifyCommand.class,

@@ -56,6 +56,11 @@ public final class SuperuserProvider implements IdentityGrantProvider {
     }
 
     @Override
+    public boolean reloadable() {
+        return true;
+    }
+
+    @Override
     public IdentityGrant create(PluginContext context) {
         Settings settings = context.settings();
         IdentityGrant byDigest = byDigest(settings);

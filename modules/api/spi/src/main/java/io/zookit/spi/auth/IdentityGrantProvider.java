@@ -12,4 +12,13 @@ public interface IdentityGrantProvider extends PluginProvider<IdentityGrant> {
     default PluginKind kind() {
         return PluginKind.AUTH;
     }
+
+    /**
+     * Returns whether {@code zkTool.sh reload} applies changes of this plugin's settings. If so, the server replaces
+     * the grant with a new one from {@link #create}, and disconnects the clients that the new grant no longer gives an
+     * identity. A reloadable grant must not implement {@link io.zookit.spi.Lifecycle}.
+     */
+    default boolean reloadable() {
+        return false;
+    }
 }

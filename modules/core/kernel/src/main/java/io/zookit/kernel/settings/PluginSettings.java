@@ -83,11 +83,8 @@ public final class PluginSettings implements Settings {
     }
 
     private static List<ConfigEntry> family(Config config, String pattern) {
-        String prefix = pattern.substring(0, pattern.length() - 1);
-        String ending = pattern.endsWith("N") ? "[0-9]+" : ".+";
         return config.entries().stream()
-                .filter(entry -> entry.key().startsWith(prefix))
-                .filter(entry -> entry.key().substring(prefix.length()).matches(ending))
+                .filter(entry -> matches(pattern, entry.key()))
                 .toList();
     }
 
@@ -99,6 +96,20 @@ public final class PluginSettings implements Settings {
         }
         keys.addAll(setting.aliases());
         return keys;
+    }
+
+    /** Returns whether a configuration key sets one of the given settings of this plugin. */
+    public boolean reads(List<Setting> settings, String key) {
+        return settings.stream().flatMap(setting -> keysOf(setting).stream()).anyMatch(own -> matches(own, key));
+    }
+
+    private static boolean matches(String pattern, String key) {
+        if (!pattern.endsWith(".N") && !pattern.endsWith(".*")) {
+            return pattern.equals(key);
+        }
+        String prefix = pattern.substring(0, pattern.length() - 1);
+        return key.startsWith(prefix)
+                && key.substring(prefix.length()).matches(pattern.endsWith("N") ? "[0-9]+" : ".+");
     }
 
     private String keyOf(String name) {

@@ -42,7 +42,7 @@ public final class AcceptStage implements ConnectionHandler {
     private final List<AuthScheme> schemes;
     private final List<IdentityGrant> grants;
     private final ServerClock clock;
-    private final int connectionsMax;
+    private volatile int connectionsMax;
     private final long descriptorsMax;
     private final MemoryAccount memory;
     private final LimitListener limits;
@@ -81,6 +81,12 @@ public final class AcceptStage implements ConnectionHandler {
         this.descriptorsMax = options.description().machine().clientDescriptorsMax();
         this.memory = memory;
         this.limits = limits;
+    }
+
+    /** Replaces the limits on the number of connections. Open connections remain open. */
+    public void reload(PipelineOptions options) {
+        connectionsMax = options.connectionsMax();
+        perAddress.max(options.connectionsPerAddressMax());
     }
 
     /** Returns the queue of accepted connections that the state thread has not yet processed. */

@@ -46,7 +46,7 @@ final class MemberStatusReport {
         if (trusted || isOpenToAnyone(facts)) {
             long disk = facts.diskSpace().bytesBeforeFloor();
             status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE ? null : disk);
-            long heapLimit = facts.options().limits().sizes().heap().dataBytes();
+            long heapLimit = facts.heap().dataLimitBytes();
             if (heapLimit != 0) {
                 status.set(
                                 Field.HEAP_HEADROOM_BYTES,

@@ -6,7 +6,7 @@ import io.zookit.spi.transport.PeerFacts;
 
 /** Applies the rate limit for connect requests. Not thread-safe; used only by the state thread. */
 public final class ConnectRateLimiter {
-    private final TokenBucket tokens;
+    private TokenBucket tokens;
     private final LimitListener limits;
 
     /**
@@ -17,6 +17,11 @@ public final class ConnectRateLimiter {
     public ConnectRateLimiter(TokenBucket tokens, LimitListener limits) {
         this.tokens = tokens;
         this.limits = limits;
+    }
+
+    /** Replaces the rate limit. */
+    public void rate(ConnectionRate rate) {
+        tokens = tokens.withRate(rate);
     }
 
     /**

@@ -15,7 +15,7 @@ public final class PerAddressConnectionLimiter {
     private static final int ENDING_MAX = 256;
 
     private final ConcurrentHashMap<InetAddress, Count> counts = new ConcurrentHashMap<>();
-    private final int max;
+    private volatile int max;
 
     /**
      * Creates a limiter.
@@ -24,6 +24,11 @@ public final class PerAddressConnectionLimiter {
      */
     public PerAddressConnectionLimiter(int max) {
         this.max = max;
+    }
+
+    /** Replaces the limit. Open connections remain open. */
+    public void max(int connections) {
+        max = connections;
     }
 
     /**

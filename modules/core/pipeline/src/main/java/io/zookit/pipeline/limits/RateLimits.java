@@ -21,11 +21,14 @@ public final class RateLimits {
     /** The most users tracked under the wildcard rule. The least recently active user is evicted first. */
     static final int USERS_MAX = 10_000;
 
-    private final boolean enforced;
-    private final boolean none;
+    private static final int NAME_CHARS_MAX = 100;
+
+    private RateRules rules = RateRules.NONE;
+    private boolean enforced;
+    private boolean none = true;
     private final List<Limited> paths = new ArrayList<>();
     private final Map<String, Limited> users = new HashMap<>();
-    private final @Nullable RateRule eachUser;
+    private @Nullable RateRule eachUser;
     private final Map<String, Limited> otherUsers = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -44,10 +47,25 @@ public final class RateLimits {
      * @param report counts and logs the requests that exceed a limit
      */
     public RateLimits(RateRules rules, UserNames names, RateReport report) {
-        this.enforced = rules.enforced();
-        this.none = rules.isEmpty();
         this.names = names;
         this.report = report;
+        use(rules);
+    }
+
+    /** Replaces the rules. If they differ from the current ones, all rates are measured from the start. */
+    public void rules(RateRules changed) {
+        if (!changed.equals(rules)) {
+            use(changed);
+        }
+    }
+
+    private void use(RateRules rules) {
+        this.rules = rules;
+        this.enforced = rules.enforced();
+        this.none = rules.isEmpty();
+        paths.clear();
+        users.clear();
+        otherUsers.clear();
         rules.paths().forEach(rule -> paths.add(new Limited(rule, rule.name(), Limit.PATH_RATE)));
         RateRule each = null;
         for (RateRule rule : rules.users()) {
@@ -165,9 +183,17 @@ public final class RateLimits {
             }
             if (eachUser != null && !users.containsKey(name)) {
                 RateRule rule = eachUser;
-                concerned.add(otherUsers.computeIfAbsent(name, user -> new Limited(rule, user, Limit.USER_RATE)));
+                concerned.add(
+                        otherUsers.computeIfAbsent(shortened(name), user -> new Limited(rule, user, Limit.USER_RATE)));
             }
         }
+    }
+
+    /** Bounds the memory of a retained name. The hash keeps most long names with a common prefix apart. */
+    private static String shortened(String name) {
+        return name.length() <= NAME_CHARS_MAX
+                ? name
+                : name.substring(0, NAME_CHARS_MAX) + "..." + Integer.toHexString(name.hashCode());
     }
 
     private void addNamed(String name) {

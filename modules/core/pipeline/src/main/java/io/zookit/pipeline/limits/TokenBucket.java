@@ -5,6 +5,7 @@ import java.util.random.RandomGenerator;
 /** The token bucket configured by a {@link ConnectionRate}. Not thread-safe; used only by the state thread. */
 public final class TokenBucket {
     private final ConnectionRate rate;
+    private final RandomGenerator random;
     private final ConnectionDropSampler dropSampler;
     private long tokens;
     private long filledMillis;
@@ -19,6 +20,12 @@ public final class TokenBucket {
         this.rate = rate;
         this.dropSampler = new ConnectionDropSampler(rate.refusal(), rate.tokensMax(), random);
         this.tokens = rate.tokensMax();
+        this.random = random;
+    }
+
+    /** Returns a full bucket with another rate, or this bucket if the rate is the same. */
+    TokenBucket withRate(ConnectionRate other) {
+        return other.equals(rate) ? this : new TokenBucket(other, random);
     }
 
     /**

@@ -26,7 +26,7 @@ public final class DiskSpaceMonitor {
 
     private final Storage storage;
     private final LogGrowthCounter logGrowth;
-    private final FreeSpaceFloor floor;
+    private FreeSpaceFloor floor;
     private final LongSupplier snapshotBytes;
     private long floorBytes;
     private long nextCheckMillis = Long.MIN_VALUE;
@@ -51,6 +51,17 @@ public final class DiskSpaceMonitor {
         this.floor = floor;
         this.snapshotBytes = snapshotBytes;
         this.floorBytes = floor.bytesMax();
+    }
+
+    /** Replaces the floor. The free space is measured again at the start of the next cycle. */
+    public void floor(FreeSpaceFloor changed) {
+        floor = changed;
+        nextCheckMillis = Long.MIN_VALUE;
+        if (changed.bytesMax() == 0) {
+            floorBytes = 0;
+            loggedBytesNextCheck = Long.MAX_VALUE;
+            low = false;
+        }
     }
 
     /** Measures the free space at the start of a cycle, if a check is due. */

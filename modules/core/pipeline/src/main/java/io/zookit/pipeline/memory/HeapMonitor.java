@@ -30,7 +30,7 @@ public final class HeapMonitor implements TimedTask {
      */
     private static final double RECOVERED_SHARE = 0.75;
 
-    private final HeapBudget heap;
+    private HeapBudget heap;
     private final HeapLayout layout;
     private final ReplicaState state;
     private final DataLimit limit;
@@ -52,6 +52,16 @@ public final class HeapMonitor implements TimedTask {
         this.limit = limit;
         this.memory = memory;
         this.snapshotBytesMax = snapshotBytesMax;
+    }
+
+    /** Replaces the limits, which must be those of the same heap. */
+    public void heap(HeapBudget changed) {
+        heap = changed;
+    }
+
+    /** Returns this server's own data limit, or 0 if it has none. */
+    public long dataLimitBytes() {
+        return heap.dataBytes();
     }
 
     @Override

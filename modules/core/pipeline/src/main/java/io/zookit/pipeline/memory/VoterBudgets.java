@@ -42,6 +42,9 @@ public final class VoterBudgets implements TimedTask {
     private static final String COMPRESSED = "heap.compressedReferences";
     private static final String REGION = "heap.regionBytes";
 
+    /** Replaces a published limit that a reload has disabled. Earlier versions read it as a limit that is never reached. */
+    private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
+
     private final ServerContext server;
     private final long serverId;
     private final MemberAttributes attributes;
@@ -77,6 +80,9 @@ public final class VoterBudgets implements TimedTask {
 
     /** Enforces and publishes this server's own limit. */
     public void own(HeapBudget heap) {
+        if (heap.dataBytes() == 0 && !own.isEmpty()) {
+            attributes.put(LIMIT, NO_LIMIT);
+        }
         own = heap.dataBytes() == 0 ? List.of() : List.of(new Budget(heap.dataBytes(), heap.layout()));
         if (!own.isEmpty()) {
             attributes.put(LIMIT, Long.toString(heap.dataBytes()));
@@ -164,7 +170,7 @@ public final class VoterBudgets implements TimedTask {
         SortedMap<Long, Budget> all = new TreeMap<>();
         for (MemberReport member : reports) {
             Map<String, String> values = member.attributes();
-            if (member.voter() && values.containsKey(LIMIT)) {
+            if (member.voter() && !values.getOrDefault(LIMIT, NO_LIMIT).equals(NO_LIMIT)) {
                 try {
                     HeapLayout layout = new HeapLayout(
                             Boolean.parseBoolean(values.get(COMPRESSED)),

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionControl {
     private final Set<String> requiredSchemes;
-    private final long waitNanosMax;
+    private long waitNanosMax;
     private final Staleness staleness;
     private final boolean drops;
-    private final ErrorCode capacityError;
+    private ErrorCode capacityError;
     private final DiskSpaceMonitor diskSpace;
     private final boolean inEnsemble;
     private final LimitListener listener;
@@ -54,8 +54,7 @@ public final class AdmissionControl {
             RateLimits rates,
             ReplyStage replies) {
         this.requiredSchemes = Set.copyOf(limits.requiredSchemes());
-        this.waitNanosMax =
-                limits.waitMillisMax() == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limits.waitMillisMax());
+        this.waitNanosMax = waitNanosMax(limits);
         this.staleness = limits.staleness();
         this.drops = staleness.drops();
         this.capacityError = limits.capacityError();
@@ -64,6 +63,18 @@ public final class AdmissionControl {
         this.listener = listener;
         this.rates = rates;
         this.replies = replies;
+    }
+
+    private static long waitNanosMax(Limits limits) {
+        return limits.waitMillisMax() == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limits.waitMillisMax());
+    }
+
+    /** Replaces the limits on waiting time, request rates and disk space. */
+    public void reload(Limits limits) {
+        waitNanosMax = waitNanosMax(limits);
+        capacityError = limits.capacityError();
+        rates.rules(limits.rates());
+        diskSpace.floor(limits.freeSpace());
     }
 
     /**

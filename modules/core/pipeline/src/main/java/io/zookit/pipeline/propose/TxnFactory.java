@@ -32,7 +32,7 @@ public final class TxnFactory {
 
     private final ReplicaState state;
     private final AccessControl access;
-    private final RequestLimits limits;
+    private RequestLimits limits;
     private final DataLimit dataLimit;
     private final boolean extendedTypes;
     private final long aclBytesMax;
@@ -59,6 +59,11 @@ public final class TxnFactory {
         this.extendedTypes = extendedTypes;
         this.aclBytesMax = Math.max(ACL_BYTES_MIN, frameBytesMax);
         this.members = members;
+    }
+
+    /** Replaces the limits for later requests. */
+    public void limits(RequestLimits changed) {
+        limits = changed;
     }
 
     /**

@@ -46,7 +46,7 @@ public final class ResponseSequencer {
     private final ReplyStage replies;
     private final MemoryAccount memory;
     private final Statistics statistics;
-    private final RequestLimits limits;
+    private RequestLimits limits;
     private final AuditedWrites audit;
     private final UsageSamples usage;
     private final RunQueue runQueue;
@@ -73,6 +73,11 @@ public final class ResponseSequencer {
         this.limits = limits;
         this.audit = audit;
         this.usage = usage;
+    }
+
+    /** Replaces the limits for later requests. */
+    public void limits(RequestLimits changed) {
+        limits = changed;
     }
 
     /** Records the start of a cycle. The latencies of the cycle's responses are measured up to this time. */

@@ -1,0 +1,93 @@
+package io.zookit.server;
+
+import io.zookit.config.Config;
+import io.zookit.config.Problem;
+import io.zookit.kernel.Plugins;
+import io.zookit.model.ReloadReport;
+import io.zookit.monitoring.Machine;
+import io.zookit.pipeline.Pipeline;
+import io.zookit.pipeline.setup.ConfigReloader;
+import io.zookit.spi.SettingException;
+import io.zookit.spi.metrics.ServerBusyException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reloads the configuration file of a running server. It validates the whole file as startup does, and then applies
+ * either all changes of limits and reloadable plugins or none. Thread-safe.
+ */
+final class ServerReloader implements ConfigReloader {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerReloader.class);
+
+    private final AtomicReference<Config> running;
+    private final Plugins plugins;
+    private final Pipeline pipeline;
+    private final Machine machine;
+
+    /** @param running the configuration in effect, which only this class replaces */
+    ServerReloader(AtomicReference<Config> running, Plugins plugins, Pipeline pipeline, Machine machine) {
+        this.running = running;
+        this.plugins = plugins;
+        this.pipeline = pipeline;
+        this.machine = machine;
+    }
+
+    @Override
+    public synchronized ReloadReport reload(boolean dryRun, long sessionId) {
+        ReloadReport report = validateAndApply(dryRun, sessionId);
+        String requester = sessionId == 0 ? "the owner of the process" : "session 0x" + Long.toHexString(sessionId);
+        if (!report.errors().isEmpty()) {
+            LOG.warn("Reload requested by {} failed, and nothing was changed: {}", requester, report.errors());
+        } else if (!dryRun) {
+            LOG.info(
+                    "Reload requested by {}: applied {}; a restart is needed for {}",
+                    requester,
+                    report.applied(),
+                    report.needRestart());
+        }
+        return report;
+    }
+
+    private ReloadReport validateAndApply(boolean dryRun, long sessionId) {
+        Config before = Objects.requireNonNull(running.get());
+        Optional<Config> file = before.readAgain();
+        if (file.isEmpty()) {
+            return ReloadReport.failed("The server was not started with a configuration file.");
+        }
+        Config read = file.get();
+        List<Problem> problems =
+                StartupCheck.ofConfiguration(read, plugins.loaded()).problems();
+        ConfigChanges changes = new ConfigChanges(before, read);
+        List<String> errors = new ArrayList<>(Problem.errorsOf(problems));
+        errors.addAll(changes.invalidLimits());
+        List<String> warnings = problems.stream()
+                .filter(problem -> problem.severity() == Problem.Severity.WARNING)
+                .map(Problem::message)
+                .filter(message -> !errors.contains(message))
+                .toList();
+        if (!errors.isEmpty()) {
+            return new ReloadReport(errors, warnings, List.of(), List.of());
+        }
+        Predicate<String> isLimit = ConfigChanges::isReloadableLimit;
+        Predicate<String> reloadable = isLimit.or(plugins::isReloadable);
+        Config after = before.withKeysOf(read, reloadable);
+        List<String> applied = new ArrayList<>(changes.withValues(isLimit));
+        applied.addAll(changes.names(plugins::isReloadable));
+        try {
+            Runnable replacePlugins = plugins.prepareReload(after);
+            if (!dryRun && !applied.isEmpty()) {
+                pipeline.reload(PipelineSettings.of(after, machine), replacePlugins, sessionId);
+                running.set(after);
+            }
+        } catch (SettingException | ServerBusyException refused) {
+            return ReloadReport.failed(String.valueOf(refused.getMessage()));
+        }
+        return new ReloadReport(List.of(), warnings, applied, changes.names(reloadable.negate()));
+    }
+}

@@ -1,0 +1,65 @@
+package io.zookit.cli;
+
+import io.zookit.cli.ReloadOutcome.State;
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.ReloadReport;
+import io.zookit.status.Endpoint;
+import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberStatus.Field;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Requests a reload from one member over its client port. */
+final class EnsembleReload {
+    private final EnsembleAccess ensemble;
+    private final Duration timeout;
+
+    EnsembleReload(EnsembleAccess ensemble, Duration timeout) {
+        this.ensemble = ensemble;
+        this.timeout = timeout;
+    }
+
+    ReloadOutcome request(Member member, boolean dryRun) throws InterruptedException {
+        try (Client client = ensemble.connect(List.of(address(member)))) {
+            CompletableFuture<ReloadReport> report = client.reload(dryRun);
+            return ReloadOutcome.of(member.name(), report.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (ToolException unreachable) {
+            return ReloadOutcome.without(member.name(), State.SKIPPED, String.valueOf(unreachable.getMessage()));
+        } catch (TimeoutException silent) {
+            return lost(member, dryRun, "It has not responded in " + timeout.toSeconds() + " s.");
+        } catch (ExecutionException failure) {
+            if (!(failure.getCause() instanceof ClientException refusal)) {
+                return lost(member, dryRun, String.valueOf(failure.getCause()));
+            }
+            return refused(member, dryRun, refusal);
+        }
+    }
+
+    private static Endpoint address(Member member) {
+        Endpoint address = member.address();
+        boolean standalone = "standalone".equals(member.report().text(Field.ROLE));
+        return standalone && address != null ? address : LeaderTransfer.controlAddress(member);
+    }
+
+    private static ReloadOutcome refused(Member member, boolean dryRun, ClientException refusal) {
+        ErrorCode code = refusal.code();
+        String reason = EnsembleAccess.explain(code).orElse(String.valueOf(refusal.getMessage()));
+        return switch (code) {
+            case NO_AUTH, AUTH_FAILED, SESSION_CLOSED_REQUIRE_SASL_AUTH, THROTTLED_OP ->
+                ReloadOutcome.without(member.name(), State.REJECTED, reason);
+            case UNIMPLEMENTED ->
+                ReloadOutcome.without(member.name(), State.SKIPPED, "Its version does not support this command.");
+            default -> lost(member, dryRun, reason);
+        };
+    }
+
+    private static ReloadOutcome lost(Member member, boolean dryRun, String reason) {
+        return ReloadOutcome.without(member.name(), dryRun ? State.SKIPPED : State.UNKNOWN, reason);
+    }
+}
