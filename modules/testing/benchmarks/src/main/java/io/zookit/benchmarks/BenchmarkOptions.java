@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param znodes the number of znodes that the memory trial loads
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
+ * @param slowDiskSource the C source of the library that delays file syncs, or {@code null} if the trial needs none
  */
 record BenchmarkOptions(
         Mode mode,
@@ -34,7 +35,8 @@ record BenchmarkOptions(
         @Nullable RunningServers attached,
         int znodes,
         Path directory,
-        @Nullable Path chart) {
+        @Nullable Path chart,
+        @Nullable Path slowDiskSource) {
     static final String USAGE = """
             compare.sh [trial] [options]
 
@@ -47,6 +49,7 @@ record BenchmarkOptions(
               --failover           the write outage when the leader of three servers is killed, and the time until it serves again
               --freeze             the same when the leader is frozen with SIGSTOP, so that its connections stay open
               --rolling            write pauses and lost sessions during a rolling restart of three servers with 200 clients
+              --isolation          read latency of a quiet client beside expensive reads, and beside bulk writes with one slow disk
               --memory             live heap per znode, and restart time after a kill
               --snapshots          write latency, completed snapshots and log to replay, with and without concurrent snapshots
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
@@ -66,7 +69,7 @@ record BenchmarkOptions(
                                    sessions, watches, children-N and discovery; the suffix @3 selects three servers. --all also
                                    accepts the prefix cold-, restart@3, failover@3, and the groups targets and basics
               --rounds N           measurements on each server (3; 5 with --all)
-              --seconds N          length of one measurement (4; 1 with --all; 20 with --snapshots, --sessions and --profile)
+              --seconds N          length of one measurement (4; 1 with --all; 20 with --isolation, --snapshots, --sessions and --profile)
               --warm-up N          longest warm-up of a row in seconds, for --all and the profiles
               --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
                                    --growth, --large and the profiles only zookit)
@@ -96,6 +99,7 @@ record BenchmarkOptions(
         FAILOVER,
         FREEZE,
         ROLLING,
+        ISOLATION,
         MEMORY,
         SNAPSHOTS,
         START,
@@ -147,6 +151,7 @@ record BenchmarkOptions(
                 case "--failover" -> mode = Mode.FAILOVER;
                 case "--freeze" -> mode = Mode.FREEZE;
                 case "--rolling" -> mode = Mode.ROLLING;
+                case "--isolation" -> mode = Mode.ISOLATION;
                 case "--memory" -> mode = Mode.MEMORY;
                 case "--snapshots" -> mode = Mode.SNAPSHOTS;
                 case "--start" -> mode = Mode.START;
@@ -171,6 +176,7 @@ record BenchmarkOptions(
                         "--java",
                         "--directory",
                         "--zookit-home",
+                        "--slow-disk-source",
                         "--apache-class-path" -> values.put(word, valueAfter(words, index++));
                 default -> throw new IllegalArgumentException("'%s' is not known.%n%s".formatted(word, USAGE));
             }
@@ -192,7 +198,8 @@ record BenchmarkOptions(
                         : null,
                 number(values, "--znodes", 1_000_000),
                 Path.of(values.getOrDefault("--directory", "target/servers")),
-                values.containsKey("--chart") ? Path.of(values.get("--chart")) : null);
+                values.containsKey("--chart") ? Path.of(values.get("--chart")) : null,
+                mode == Mode.ISOLATION ? Path.of(needed(values, "--slow-disk-source")) : null);
     }
 
     private static List<SummaryRow> rows(Mode mode, @Nullable String only) {

@@ -147,6 +147,19 @@ final class ClientSocket implements AutoCloseable {
         }
     }
 
+    /** Sends a request without waiting for its response. Another thread may receive concurrently. */
+    void send(ByteBuffer frame) throws IOException {
+        send(channel, frame);
+    }
+
+    /** Reads the next response, and throws if it reports an error. */
+    void receiveSuccess() throws IOException {
+        int error = receive(channel, REPLY_HEADER_BYTES).getInt(ERROR_OFFSET);
+        if (error != 0) {
+            throw new ProtocolException("a request failed with error " + error);
+        }
+    }
+
     /** Returns the channel for further non-blocking use. Xids continue after {@link #lastXid}. */
     SocketChannel channel() {
         return channel;

@@ -43,6 +43,7 @@ final class Main {
                     case TLS -> compare(options, secure);
                     case FAILOVER, FREEZE -> new FailoverTrial(options, System.err).run();
                     case ROLLING -> new RollingTrial(options, System.err).run();
+                    case ISOLATION -> new IsolationTrial(options, System.err).run();
                     case MEMORY -> new MemoryTrial(options, java, System.err).run();
                     case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
                     case START -> new StartTrial(options, System.err).run();

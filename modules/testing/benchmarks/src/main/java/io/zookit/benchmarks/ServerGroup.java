@@ -32,6 +32,18 @@ final class ServerGroup implements LoadTarget {
      * @throws IOException if a server fails to start; the message includes its output
      */
     static ServerGroup start(ServerCommand command, Path parent, int size) throws IOException, InterruptedException {
+        return start(command, parent, size, site -> {});
+    }
+
+    /** Adds files to a site before its server starts. */
+    @FunctionalInterface
+    interface Preparation {
+        void prepare(ServerSite site) throws IOException;
+    }
+
+    /** Like {@link #start(ServerCommand, Path, int)}, but prepares each site first. */
+    static ServerGroup start(ServerCommand command, Path parent, int size, Preparation preparation)
+            throws IOException, InterruptedException {
         ServerGroup group = new ServerGroup(command);
         try {
             for (int number = 0; number < size; number++) {
@@ -41,6 +53,7 @@ final class ServerGroup implements LoadTarget {
                 ServerSite.join(group.sites);
             }
             for (ServerSite site : group.sites) {
+                preparation.prepare(site);
                 group.servers.add(ServerProcess.launch(command, site));
             }
             for (ServerProcess server : group.servers) {
@@ -75,6 +88,15 @@ final class ServerGroup implements LoadTarget {
                 Thread.sleep(LEADER_PAUSE_MILLIS);
             }
         }
+    }
+
+    ServerSite site(int place) {
+        return sites.get(place);
+    }
+
+    /** Waits until a server has created a session, for which it must have applied all earlier writes. */
+    void awaitSession(int place) throws IOException, InterruptedException {
+        servers.get(place).awaitSession();
     }
 
     /** Kills a server to simulate a crash. */
