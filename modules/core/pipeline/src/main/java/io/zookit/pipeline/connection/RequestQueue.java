@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestQueue {
 
+    private static final int INITIAL_CAPACITY_MAX = 1_024;
+
     /** The result of an authentication step, and the packet that carried the credentials. */
     public record Authentication(int xid, boolean saslRequest, AuthVerdict verdict, long receivedNanos) {}
 
@@ -25,6 +27,10 @@ public final class RequestQueue {
     private @Nullable ConnectRequest connect;
     private @Nullable Authentication authentication;
     private int leaderRequests;
+
+    /** The number of requests since the deque was created. The next one gets that capacity, and need not grow. */
+    private int burst;
+
     private boolean firstIsExpensive;
     private long responseBytes;
     private int largestWriteBytes;
@@ -39,6 +45,7 @@ public final class RequestQueue {
     /** Adds a request at the end. */
     public void add(Request request) {
         requests().add(request);
+        burst = Math.min(burst + 1, INITIAL_CAPACITY_MAX);
         leaderRequests += request.needsLeader() ? 1 : 0;
     }
 
@@ -50,7 +57,8 @@ public final class RequestQueue {
 
     private ArrayDeque<Request> requests() {
         if (requests == null) {
-            requests = new ArrayDeque<>(2);
+            requests = new ArrayDeque<>(burst);
+            burst = 0;
         }
         return requests;
     }

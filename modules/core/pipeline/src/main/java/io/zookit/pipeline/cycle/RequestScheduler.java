@@ -23,7 +23,7 @@ public final class RequestScheduler {
     private static final int TURN_REQUESTS_MAX = 128;
 
     /** The number of simple requests after which the clock is read. After any other request it is always read. */
-    private static final int CLOCK_INTERVAL = 8;
+    private static final int CLOCK_INTERVAL = 16;
 
     private final RunQueue runQueue;
     private final StartConditions conditions;

@@ -5,7 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The requests and identities that the {@link MemoryAccount} has charged to one connection. Thread-safe. */
 public final class ConnectionMemory {
 
-    final AtomicLong requestBytes = new AtomicLong();
+    // Each total has one writer, the transport thread or the state thread, so it needs no atomic addition.
+    final AtomicLong chargedBytes = new AtomicLong();
+    final AtomicLong releasedBytes = new AtomicLong();
     volatile long identityBytes;
 
     /** Creates an instance without charges. */
@@ -13,7 +15,7 @@ public final class ConnectionMemory {
 
     /** Returns the memory of the requests that have no response yet. */
     public long requestBytes() {
-        return requestBytes.get();
+        return chargedBytes.get() - releasedBytes.get();
     }
 
     /** Returns the memory of the authenticated identities. */

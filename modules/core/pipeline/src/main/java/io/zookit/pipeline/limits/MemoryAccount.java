@@ -53,7 +53,8 @@ public final class MemoryAccount {
     }
 
     private final AtomicLong connectionBytes = new AtomicLong();
-    private final AtomicLong requestBytes = new AtomicLong();
+    private final AtomicLong chargedRequestBytes = new AtomicLong();
+    private final AtomicLong releasedRequestBytes = new AtomicLong();
     private long identityBytes;
     private long proposalBytes;
     private long outputBytes;
@@ -114,7 +115,7 @@ public final class MemoryAccount {
 
     /** Returns all memory that is charged to clients. */
     public long clientBytes() {
-        return residentClientBytes() + requestBytes.get() + proposalBytes + outputBytes;
+        return residentClientBytes() + requestBytes() + proposalBytes + outputBytes;
     }
 
     /** Returns the memory of the data and of all clients. */
@@ -169,8 +170,8 @@ public final class MemoryAccount {
      * @param promisedBytes memory that is not charged yet, but is to be treated as used
      */
     public boolean admitsRequest(ConnectionMemory owner, int length, long promisedBytes) {
-        long own = owner.requestBytes.get();
-        long unused = requestBytesMax - requestBytes.get() - promisedBytes;
+        long own = owner.requestBytes();
+        long unused = requestBytesMax - requestBytes() - promisedBytes;
         if (own < unused) {
             return true;
         }
@@ -179,10 +180,24 @@ public final class MemoryAccount {
                         || (length <= limits.smallRequestBytes() && -unused < requestBytesMax));
     }
 
-    /** Charges the memory of a request, or releases it if the number is negative. */
+    /** Charges the memory of a request. Call only on the transport thread of its connection. */
     public void chargeRequest(ConnectionMemory owner, long bytes) {
-        owner.requestBytes.addAndGet(bytes);
-        requestBytes.addAndGet(bytes);
+        addAsOnlyWriter(owner.chargedBytes, bytes);
+        chargedRequestBytes.addAndGet(bytes);
+    }
+
+    /** Releases the memory of a request. Call only on the state thread. */
+    public void releaseRequest(ConnectionMemory owner, long bytes) {
+        addAsOnlyWriter(owner.releasedBytes, bytes);
+        addAsOnlyWriter(releasedRequestBytes, bytes);
+    }
+
+    private static void addAsOnlyWriter(AtomicLong total, long bytes) {
+        total.setRelease(total.getPlain() + bytes);
+    }
+
+    private long requestBytes() {
+        return chargedRequestBytes.get() - releasedRequestBytes.get();
     }
 
     // ---- proposals

@@ -285,7 +285,7 @@ public final class ResponseSequencer {
     /** Releases the memory of a request that has completed or was abandoned. */
     public void done(ClientConnection connection, @Nullable Request request) {
         if (request != null) {
-            memory.chargeRequest(connection.memory(), -request.heapBytes());
+            memory.releaseRequest(connection.memory(), request.heapBytes());
         }
     }
 

@@ -186,7 +186,7 @@ public class DecodeStageTest {
     }
 
     private void release(Request request) {
-        memory.chargeRequest(connection.memory(), -request.heapBytes());
+        memory.releaseRequest(connection.memory(), request.heapBytes());
     }
 
     @Test
