@@ -13,7 +13,7 @@ import io.zookit.watch.WatcherType;
  * @param watchesPerConnection the maximum number of watches per connection; 0 for no limit
  * @param ephemeralsPerSession the maximum number of ephemeral znodes per session; 0 for no limit
  * @param enforceQuota whether a write that exceeds a hard quota fails
- * @param watchBudget the memory limits for watches
+ * @param watchLimits the memory limits for watches
  * @param multiRead the limits for one multiRead
  * @param listener is notified of each violation
  */
@@ -21,7 +21,7 @@ public record RequestLimits(
         int watchesPerConnection,
         int ephemeralsPerSession,
         boolean enforceQuota,
-        WatchBudget watchBudget,
+        WatchLimits watchLimits,
         MultiReadLimits multiRead,
         LimitListener listener) {
 
@@ -32,7 +32,7 @@ public record RequestLimits(
                 watchesPerConnection,
                 ephemeralsPerSession,
                 enforceQuota,
-                WatchBudget.UNLIMITED,
+                WatchLimits.UNLIMITED,
                 MultiReadLimits.UNLIMITED,
                 listener);
     }
@@ -62,7 +62,7 @@ public record RequestLimits(
     }
 
     private ErrorCode checkWatchBytes(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
-        Limit exceeded = watchBudget.exceededBy(watches, path, type, caller);
+        Limit exceeded = watchLimits.exceededBy(watches, path, type, caller);
         if (exceeded == null) {
             return ErrorCode.OK;
         }

@@ -20,7 +20,7 @@ import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.Operations;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.UserNames;
-import io.zookit.operation.WatchBudget;
+import io.zookit.operation.WatchLimits;
 import io.zookit.pipeline.apply.ApplyStage;
 import io.zookit.pipeline.arrival.AcceptStage;
 import io.zookit.pipeline.arrival.AuthenticateStage;
@@ -348,7 +348,7 @@ final class StagesBuilder {
                 limits.watchesPerConnection(),
                 limits.ephemeralsPerSession(),
                 limits.enforceQuota(),
-                new WatchBudget(sizes.watchBytesPerConnection(), sizes.watchBytes()),
+                new WatchLimits(sizes.watchBytesPerConnection(), sizes.watchBytes()),
                 new MultiReadLimits(sizes.multiReadOps(), sizes.multiReadBytes()),
                 violations);
     }

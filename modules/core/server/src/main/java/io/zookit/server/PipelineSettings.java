@@ -9,7 +9,7 @@ import io.zookit.monitoring.ServerDescription;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
-import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateRule;
 import io.zookit.pipeline.limits.RateRules;
@@ -183,9 +183,9 @@ final class PipelineSettings {
                 heap(config));
     }
 
-    private static HeapBudget heap(Config config) {
+    private static HeapSettings heap(Config config) {
         ServerHeap heap = ServerHeap.ofThisJvm();
-        return new HeapBudget(
+        return new HeapSettings(
                 heap.maxBytes(),
                 heap.compressedReferences(),
                 heap.regionBytes(),

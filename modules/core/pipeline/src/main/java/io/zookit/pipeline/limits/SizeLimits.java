@@ -19,8 +19,8 @@ public record SizeLimits(
         long multiReadBytes,
         int childLists,
         long childListBytes,
-        HeapBudget heap) {
+        HeapSettings heap) {
     /** No limits. */
     public static final SizeLimits NONE =
-            new SizeLimits(0, 0, 0, 0, Integer.MAX_VALUE, Long.MAX_VALUE, HeapBudget.NONE);
+            new SizeLimits(0, 0, 0, 0, Integer.MAX_VALUE, Long.MAX_VALUE, HeapSettings.NONE);
 }

@@ -2,7 +2,7 @@ package io.zookit.pipeline.memory;
 
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.operation.DataLimit;
-import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.ReplicaState;
@@ -30,7 +30,7 @@ public final class HeapMonitor implements TimedTask {
      */
     private static final double RECOVERED_SHARE = 0.75;
 
-    private HeapBudget heap;
+    private HeapSettings heap;
     private final HeapLayout layout;
     private final ReplicaState state;
     private final DataLimit limit;
@@ -45,7 +45,11 @@ public final class HeapMonitor implements TimedTask {
      * @param snapshotBytesMax receives the heap that a snapshot in progress may retain
      */
     public HeapMonitor(
-            HeapBudget heap, ReplicaState state, DataLimit limit, MemoryAccount memory, LongConsumer snapshotBytesMax) {
+            HeapSettings heap,
+            ReplicaState state,
+            DataLimit limit,
+            MemoryAccount memory,
+            LongConsumer snapshotBytesMax) {
         this.heap = heap;
         this.layout = heap.layout();
         this.state = state;
@@ -55,7 +59,7 @@ public final class HeapMonitor implements TimedTask {
     }
 
     /** Replaces the limits, which must be those of the same heap. */
-    public void heap(HeapBudget changed) {
+    public void heap(HeapSettings changed) {
         heap = changed;
     }
 

@@ -3,7 +3,7 @@ package io.zookit.pipeline.memory;
 import io.zookit.operation.DataLimit;
 import io.zookit.operation.DataLimit.Budget;
 import io.zookit.pipeline.ensemble.MemberAttributes;
-import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.consensus.MemberReport;
@@ -79,7 +79,7 @@ public final class VoterBudgets implements TimedTask {
     }
 
     /** Enforces and publishes this server's own limit. */
-    public void own(HeapBudget heap) {
+    public void own(HeapSettings heap) {
         if (heap.dataBytes() == 0 && !own.isEmpty()) {
             attributes.put(LIMIT, NO_LIMIT);
         }

@@ -1,7 +1,7 @@
 package io.zookit.pipeline.setup;
 
 import io.zookit.monitoring.ServerDescription;
-import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.MemoryLimits;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
@@ -64,7 +64,7 @@ public record PipelineOptions(
 
     /** Returns the limits of the memory account. */
     public MemoryLimits memory() {
-        HeapBudget heap = limits.sizes().heap();
+        HeapSettings heap = limits.sizes().heap();
         return new MemoryLimits(
                 heap.heapBytes(), bytesInFlightMax, limits.largeRequestBytes(), unreadBytesMax, heap.scalesResponses());
     }

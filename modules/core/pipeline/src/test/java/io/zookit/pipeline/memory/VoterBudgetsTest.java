@@ -9,7 +9,7 @@ import io.zookit.model.Txn;
 import io.zookit.operation.DataLimit;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.ensemble.MemberAttributes;
-import io.zookit.pipeline.limits.HeapBudget;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.tree.HeapLayout;
@@ -37,8 +37,8 @@ class VoterBudgetsTest {
         fixture.role.become(Role.FOLLOWING, 1);
     }
 
-    private static HeapBudget heap(long dataBytes) {
-        return new HeapBudget(1 << 30, true, 0, dataBytes, true);
+    private static HeapSettings heap(long dataBytes) {
+        return new HeapSettings(1 << 30, true, 0, dataBytes, true);
     }
 
     private Map<String, String> attributesOf(long dataBytes) {

@@ -12,10 +12,10 @@ import io.zookit.tree.HeapLayout;
  * @param scalesResponses whether the memory limit for responses that clients have not yet read shrinks as the heap
  *     fills; {@code false} if that limit is configured explicitly
  */
-public record HeapBudget(
+public record HeapSettings(
         long heapBytes, boolean compressedReferences, long regionBytes, long dataBytes, boolean scalesResponses) {
     /** No limits. */
-    public static final HeapBudget NONE = new HeapBudget(0, true, 0, 0, false);
+    public static final HeapSettings NONE = new HeapSettings(0, true, 0, 0, false);
 
     /** Returns the layout of the heap. */
     public HeapLayout layout() {

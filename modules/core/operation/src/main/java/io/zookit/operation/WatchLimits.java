@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param connectionBytes the limit for one connection; 0 for no limit
  * @param totalBytes the limit for all connections together; 0 for no limit
  */
-public record WatchBudget(long connectionBytes, long totalBytes) {
+public record WatchLimits(long connectionBytes, long totalBytes) {
     /** No limits. */
-    public static final WatchBudget UNLIMITED = new WatchBudget(0, 0);
+    public static final WatchLimits UNLIMITED = new WatchLimits(0, 0);
 
     private static final int RESERVE_DIVISOR = 4;
     private static final int SMALL_CONNECTION_DIVISOR = 512;

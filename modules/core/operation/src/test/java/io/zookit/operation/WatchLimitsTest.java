@@ -8,10 +8,10 @@ import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
 import org.junit.jupiter.api.Test;
 
-class WatchBudgetTest {
+class WatchLimitsTest {
     private static final long TOTAL = 4 << 20;
 
-    private final WatchBudget budget = new WatchBudget(TOTAL / 2, TOTAL);
+    private final WatchLimits budget = new WatchLimits(TOTAL / 2, TOTAL);
     private final WatchTable<Caller> watches = new WatchTable<>(0);
     private int nextPath;
 
