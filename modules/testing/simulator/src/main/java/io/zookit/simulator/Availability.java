@@ -50,6 +50,7 @@ final class Availability {
         LEADER_PAUSES,
         LEADER_DIES,
         LEADER_TRANSFER,
+        LEADER_REPLACED_UNAWARE,
         SLOW_DISKS,
         LEADER_DISK_STALLS,
         ALL_DISKS_STALL,
@@ -126,6 +127,7 @@ final class Availability {
         switch (fault) {
             case FOLLOWER_FAILS -> failFollower(leader);
             case LEADER_PAUSES, LEADER_DIES, LEADER_TRANSFER -> replaceLeader(leader, fault);
+            case LEADER_REPLACED_UNAWARE -> replaceLeaderUnaware(leader);
             case SLOW_DISKS -> slowDisks();
             case LEADER_DISK_STALLS -> stallLeaderDisk(leader);
             case ALL_DISKS_STALL -> stallAllDisks();
@@ -190,6 +192,23 @@ final class Availability {
             requireConnections(probes(
                     server -> server != leader && !process(server).replica().hasRejoinedEpoch()));
         }
+    }
+
+    /** A leader that was replaced during a pause completes no sync, although its leases are still valid (I20). */
+    private void replaceLeaderUnaware(SimulatedServer leader) {
+        rule = "L13";
+        Probe writer = chance.of(probes(otherVoters(leader)::contains));
+        List<Probe> stale = probes(server -> server == leader);
+        int writesBefore = writer.completedWrites();
+        isolate(leader);
+        process(leader).pause(DELAYED_MICROS_MAX);
+        writeUntil(List.of(writer), probe -> probe.completedWrites() > writesBefore, DELAYED_MICROS_MAX * 4 / 5);
+        stale.forEach(Probe::sync);
+        runFor(2 * LATENCY.most());
+        process(leader).resume();
+        runFor(RESPONSE_MICROS_MAX);
+        rule = "I20";
+        require(stale, probe -> probe.syncedZxid() >= writer.lastZxid(), "has missed a write despite a sync");
     }
 
     /** Disks that sync within {@code syncLimit} slow writes down, but cause no election and no disconnection. No bookkeeping

@@ -19,6 +19,7 @@ final class KeeperScenario {
     /** The first seed with this scenario. Lower seeds run without the plugin, so recorded seeds keep their traces. */
     static final long FIRST_SEED = 200_000_000;
 
+    private static final String PLUGINS_STREAM = "keeper plugins";
     private static final int SEED_INTERVAL = 4;
     private static final int FIRST_CLIENT = 90;
     private static final int CLIENTS = 3;
@@ -45,6 +46,11 @@ final class KeeperScenario {
         return options.seed() >= FIRST_SEED && options.seed() % SEED_INTERVAL == 0;
     }
 
+    /** Returns whether some servers of a run start without the plugin. */
+    static boolean isMixed(SimulationOptions options) {
+        return new RandomStream(options.seed()).named(PLUGINS_STREAM).percent(MIXED_RUNS_PERCENT);
+    }
+
     /** Returns whether a client number belongs to this scenario. */
     static boolean hasClient(int number) {
         return number >= FIRST_CLIENT && number < FIRST_CLIENT + CLIENTS;
@@ -55,8 +61,8 @@ final class KeeperScenario {
         if (!isPartOf(world.options)) {
             return List.of();
         }
-        RandomStream mixed = world.chance.named("keeper plugins");
-        if (mixed.percent(MIXED_RUNS_PERCENT)
+        RandomStream mixed = world.chance.named(PLUGINS_STREAM);
+        if (isMixed(world.options)
                 && mixed.named(server.id() + "/" + server.incarnation()).percent(STARTS_WITHOUT_PLUGIN_PERCENT)) {
             world.trace(server.id(), "keeper plugin absent", 0, 0);
             return List.of();

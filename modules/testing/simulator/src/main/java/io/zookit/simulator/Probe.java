@@ -28,6 +28,7 @@ final class Probe {
     private @Nullable Line line;
     private long sessionId;
     private long lastZxid;
+    private long syncedZxid = Long.MAX_VALUE;
     private int lastXid;
     private boolean readOnly;
     private boolean stopped;
@@ -112,6 +113,8 @@ final class Probe {
             lastError = reply.error();
         } else if (operation.isWrite()) {
             completedWrites++;
+        } else if (operation instanceof ClientOperation.Sync) {
+            syncedZxid = reply.zxid();
         }
     }
 
@@ -205,6 +208,16 @@ final class Probe {
     boolean isConnected() {
         Line current = line;
         return current != null && current.connected;
+    }
+
+    /** Returns the newest zxid in any response. */
+    long lastZxid() {
+        return lastZxid;
+    }
+
+    /** Returns the zxid in the latest response to a sync, or {@link Long#MAX_VALUE} if there was none. */
+    long syncedZxid() {
+        return syncedZxid;
     }
 
     boolean isReadOnly() {

@@ -365,8 +365,8 @@ final class SimulatedServer implements ServerView {
     }
 
     @Override
-    public boolean hasReadOnlyMode() {
-        return world.deployment.readOnlyMode();
+    public boolean hasLocalSessions() {
+        return world.deployment.hasLocalSessions() || world.deployment.readOnlyMode();
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Collections;
  * never reads them.
  */
 final class StalledReaders {
+    private static final String STREAM = "silent readers";
     private static final int PERCENT = 6;
     private static final int CLIENTS = 12;
     private static final int FIRST = 110;
@@ -35,12 +36,17 @@ final class StalledReaders {
     StalledReaders(World world) {
         this.world = world;
         machine = world.options.servers() + world.options.clients();
-        chance = world.chance.named("silent readers");
+        chance = world.chance.named(STREAM);
     }
 
     /** Returns whether a client reads its responses. */
     static boolean reads(int client) {
         return client < FIRST;
+    }
+
+    /** Returns whether the stalled readers take part in a seed. */
+    static boolean takePartIn(long seed) {
+        return new RandomStream(seed).named(STREAM).percent(PERCENT);
     }
 
     void start() {

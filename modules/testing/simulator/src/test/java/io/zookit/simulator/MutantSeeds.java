@@ -26,8 +26,8 @@ public final class MutantSeeds {
     private static final Path PAGE = Path.of("MUTANTS.md");
     private static final int STEPS = 8_000;
 
-    /** The number of seeds that {@link #main} tries for each mutant. */
-    private static final int SEARCH_SEEDS_MAX = 4_000;
+    /** The number of seeds that {@link #main} tries for each mutant; {@code -Dzookit.sim.seeds} sets it. */
+    private static final int SEARCH_SEEDS_MAX = Integer.getInteger("zookit.sim.seeds", 4_000);
 
     private MutantSeeds() {}
 
@@ -87,7 +87,7 @@ public final class MutantSeeds {
     }
 
     private static long firstSeed(Mutant mutant) {
-        if (AvailabilityMistakes.has(mutant)) {
+        if (AvailabilityMistakes.has(mutant) || mutant == Mutant.SYNC_WITHOUT_A_QUORUM) {
             return Deployment.FIRST_SEED;
         }
         return KeeperMistakes.has(mutant) ? KeeperScenario.FIRST_SEED : 1;
@@ -95,7 +95,7 @@ public final class MutantSeeds {
 
     private static boolean mayReveal(Mutant mutant, SimulationOptions options) {
         if (KeeperMistakes.has(mutant)) {
-            return KeeperScenario.isPartOf(options);
+            return KeeperScenario.isPartOf(options) && (mutant != Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER || KeeperScenario.isMixed(options));
         }
         boolean dataLost = options.faults().contains(Fault.WIPE);
         Deployment deployment = Deployment.of(options);
@@ -108,15 +108,19 @@ public final class MutantSeeds {
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case APPLY_WAITS_FOR_THE_LOCAL_DISK -> fault == SingleFault.LEADER_DISK_STALLS;
             case STUCK_LOG_CALLED_ALIVE -> fault == SingleFault.LEADER_DISK_STALLS && Ensemble.hasSmallHistory(options);
+            case SYNC_WITHOUT_A_QUORUM -> fault == SingleFault.LEADER_REPLACED_UNAWARE;
             case COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD -> fault == SingleFault.SLOW_DISKS;
             case STALLED_LEADER_ALWAYS_STEPS_DOWN -> fault == SingleFault.ALL_DISKS_STALL;
             case ELECTION_ENDS_LOCAL_SESSIONS -> deployment.hasLocalSessions() && fault == SingleFault.LEADER_DIES;
             case BARRIER_OF_A_CLOSED_CONNECTION_RELEASED -> deployment.hasLocalSessions() || deployment.isMixed();
             case READ_ONLY_MODE_ACCEPTS_ANY_CLIENT -> deployment.readOnlyMode();
+            case UNREAD_ANSWERS_WITHOUT_COMMON_BOUND -> StalledReaders.takePartIn(options.seed());
+            case LEASE_WITHOUT_A_QUORUM -> options.faults().contains(Fault.OLD_LEADER);
             case UNSYNCED_NOT_NOTED -> dataLost;
             // A learner slowly receives a long part of the log while the log is purged.
             case PURGE_NOT_NOTICED ->
                 dataLost
+                        && options.snapshotTransactions() < 20
                         && options.logSyncTransactions() > 0
                         && options.latency().usual() > 500;
             default -> !RecipeMistakes.has(mutant) || RecipeClients.takePartIn(options.seed());

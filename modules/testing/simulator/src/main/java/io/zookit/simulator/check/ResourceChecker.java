@@ -30,8 +30,8 @@ final class ResourceChecker implements Checker {
                 require(holdings.waiting() == 0, server, holdings);
                 boolean clientsMayWait = holdings.roleMillis() <= CLIENTS_WAIT_MILLIS;
                 require(clientsMayWait || holdings.sessions() == 0, server, holdings);
-                // The local sessions of read-only mode may have watches.
-                require(clientsMayWait || holdings.watches() == 0 || server.hasReadOnlyMode(), server, holdings);
+                // Local sessions, and their watches, stay longer.
+                require(clientsMayWait || holdings.watches() == 0 || server.hasLocalSessions(), server, holdings);
             }
             case FOLLOWING, OBSERVING -> {
                 boolean mayServe = holdings.role() == PeerState.FOLLOWING && server.servesObservers();

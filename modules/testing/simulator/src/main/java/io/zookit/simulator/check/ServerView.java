@@ -28,8 +28,8 @@ public interface ServerView {
     /** Returns whether the server accepts observers while it is a follower. */
     boolean servesObservers();
 
-    /** Returns whether the server enters read-only mode when it has no leader. */
-    boolean hasReadOnlyMode();
+    /** Returns whether the server may have local sessions, including those of read-only mode. */
+    boolean hasLocalSessions();
 
     /** Returns the stored data or, while the server is down, the data that startup would recover. */
     StoredDataView storage();

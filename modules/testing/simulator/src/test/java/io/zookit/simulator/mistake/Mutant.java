@@ -52,7 +52,7 @@ public enum Mutant {
 
     // What a leader sends and hears.
 
-    /** A log that is purged while a learner is told of it goes on where the next epoch begins. */
+    /** A leader continues to send its log to a learner after the next transactions have been purged. */
     PURGE_NOT_NOTICED,
     /** A transaction is left out of a synchronization. */
     SYNC_LEAVES_OUT_A_TRANSACTION,

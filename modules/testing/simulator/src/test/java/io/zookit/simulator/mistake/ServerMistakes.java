@@ -89,7 +89,7 @@ final class ServerMistakes {
                                     + "        propose.propose(header, txn, connection, request);"))),
             entry(
                     Mutant.READ_OVERTAKES_WRITE,
-                    List.of(new Edit(
+                    List.of(new Edit(PIPELINE, "StartConditions", "connection.waitingCount() == 0 ? hasMemory", "true ? hasMemory"), new Edit(
                             PIPELINE,
                             "ResponseSequencer",
                             "if (connection.waitingCount() == 0 && readyZxid",
@@ -223,7 +223,7 @@ final class ServerMistakes {
             entry(
                     Mutant.UNREAD_ANSWERS_WITHOUT_COMMON_BOUND,
                     List.of(new Edit(
-                            PIPELINE, "MemoryAccount", "return outputBytes >= outputBytesMax;", "return false;"))),
+                            PIPELINE, "MemoryAccount", "return outputBytes >= outputBytesMax;", "return false;"), new Edit(PIPELINE, "MemoryAccount", "return outputBytes + bytes <= outputBytesMax", "return true"))),
             entry(
                     Mutant.VERSION_IGNORED,
                     List.of(new Edit(
