@@ -95,7 +95,8 @@ public final class MutantSeeds {
 
     private static boolean mayReveal(Mutant mutant, SimulationOptions options) {
         if (KeeperMistakes.has(mutant)) {
-            return KeeperScenario.isPartOf(options) && (mutant != Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER || KeeperScenario.isMixed(options));
+            return KeeperScenario.isPartOf(options)
+                    && (mutant != Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER || KeeperScenario.isMixed(options));
         }
         boolean dataLost = options.faults().contains(Fault.WIPE);
         Deployment deployment = Deployment.of(options);

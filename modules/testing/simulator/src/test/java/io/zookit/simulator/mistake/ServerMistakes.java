@@ -89,11 +89,17 @@ final class ServerMistakes {
                                     + "        propose.propose(header, txn, connection, request);"))),
             entry(
                     Mutant.READ_OVERTAKES_WRITE,
-                    List.of(new Edit(PIPELINE, "StartConditions", "connection.waitingCount() == 0 ? hasMemory", "true ? hasMemory"), new Edit(
-                            PIPELINE,
-                            "ResponseSequencer",
-                            "if (connection.waitingCount() == 0 && readyZxid",
-                            "if (readyZxid"))),
+                    List.of(
+                            new Edit(
+                                    PIPELINE,
+                                    "StartConditions",
+                                    "connection.waitingCount() == 0 ? hasMemory",
+                                    "true ? hasMemory"),
+                            new Edit(
+                                    PIPELINE,
+                                    "ResponseSequencer",
+                                    "if (connection.waitingCount() == 0 && readyZxid",
+                                    "if (readyZxid"))),
             entry(
                     Mutant.SYNC_ANSWERED_AT_ONCE,
                     List.of(new Edit(
@@ -222,8 +228,17 @@ final class ServerMistakes {
                                     "return ring.next();"))),
             entry(
                     Mutant.UNREAD_ANSWERS_WITHOUT_COMMON_BOUND,
-                    List.of(new Edit(
-                            PIPELINE, "MemoryAccount", "return outputBytes >= outputBytesMax;", "return false;"), new Edit(PIPELINE, "MemoryAccount", "return outputBytes + bytes <= outputBytesMax", "return true"))),
+                    List.of(
+                            new Edit(
+                                    PIPELINE,
+                                    "MemoryAccount",
+                                    "return outputBytes >= outputBytesMax;",
+                                    "return false;"),
+                            new Edit(
+                                    PIPELINE,
+                                    "MemoryAccount",
+                                    "return outputBytes + bytes <= outputBytesMax",
+                                    "return true"))),
             entry(
                     Mutant.VERSION_IGNORED,
                     List.of(new Edit(
