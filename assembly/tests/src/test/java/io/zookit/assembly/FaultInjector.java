@@ -117,8 +117,8 @@ final class FaultInjector {
                     ensemble.silence(id, other);
                     ensemble.silence(other, id);
                 });
-            case SILENCE_OUTBOUND -> partitionOneWay(member, other -> ensemble.silence(id, other));
-            case SILENCE_INBOUND -> partitionOneWay(member, other -> ensemble.silence(other, id));
+            case SILENCE_OUTBOUND -> partition(member, other -> ensemble.silence(id, other));
+            case SILENCE_INBOUND -> partition(member, other -> ensemble.silence(other, id));
             case DELAY -> forOthers(member, other -> ensemble.delay(id, other, DELAY_MILLIS));
             case SLOW_DISK -> slowDown(member, schedule.timing().slowSyncMillis());
             case STALLED_DISK -> {
@@ -155,11 +155,8 @@ final class FaultInjector {
     private void partition(Member member, IntConsumer from) {
         forOthers(member, from);
         fail(member, () -> {});
-    }
-
-    private void partitionOneWay(Member member, IntConsumer from) {
-        partition(member, from);
-        // Apache ZooKeeper members keep voting for a former leader that they can hear but not reach.
+        // Apache ZooKeeper members keep voting for a former leader that they can hear but not reach. They can also open
+        // an election connection past the proxies, to the address that the peer announces.
         progressExpected &= member != leader || !schedule.isMixed();
     }
 
