@@ -1,7 +1,6 @@
 package io.zookit.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,9 +61,13 @@ class KeeperSimulationTest {
 
     @Test
     void aSeedHasTheSameTraceWithAnyHashSalt() {
-        SimulationOptions options = SimulationOptions.of(KeeperScenario.FIRST_SEED + 4, STEPS);
-        SimulationResult result = Simulation.run(options);
-        assertTrue(result.counts().containsKey("keeper REMOVE_RECURSIVE alone CHANGED_MANY"));
-        assertEquals(result, Simulation.run(options.withHashSalt(1)));
+        SimulationOptions options = LongStream.iterate(KeeperScenario.FIRST_SEED, seed -> seed + 1)
+                .mapToObj(seed -> SimulationOptions.of(seed, STEPS))
+                .filter(KeeperScenario::isPartOf)
+                .limit(SEEDS)
+                .filter(each -> Simulation.run(each).counts().containsKey("keeper REMOVE_RECURSIVE alone CHANGED_MANY"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no run removed several znodes recursively"));
+        assertEquals(Simulation.run(options), Simulation.run(options.withHashSalt(1)));
     }
 }

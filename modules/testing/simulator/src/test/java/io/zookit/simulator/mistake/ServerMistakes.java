@@ -98,8 +98,8 @@ final class ServerMistakes {
                             new Edit(
                                     PIPELINE,
                                     "ResponseSequencer",
-                                    "if (connection.waitingCount() == 0 && readyZxid",
-                                    "if (readyZxid"))),
+                                    "(connection.waitingCount() == 0 || connection.mayOvertake(request))",
+                                    "true"))),
             entry(
                     Mutant.SYNC_ANSWERED_AT_ONCE,
                     List.of(new Edit(
