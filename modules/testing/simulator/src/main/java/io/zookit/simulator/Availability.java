@@ -167,7 +167,7 @@ final class Availability {
 
     /**
      * A short pause, the death or a transfer of the leader ends no session on a running member. Among Zookit members it
-     * also closes no connection to the other members (L13).
+     * also closes no connection to the other voters (L13).
      */
     private void replaceLeader(SimulatedServer leader, SingleFault fault) {
         rule = "L13";
@@ -189,8 +189,9 @@ final class Availability {
         complete(running, Probe::write, DELAYED_MICROS_MAX);
         require(running, probe -> probe.lostSessions() == 0, "has lost its session");
         if (!world.deployment.isMixed()) {
-            requireConnections(probes(
-                    server -> server != leader && !process(server).replica().hasRejoinedEpoch()));
+            // An observer may dial the former leader until its clients' wait is over, or lack session fencing.
+            requireConnections(probes(server -> otherVoters(leader).contains(server)
+                    && !process(server).replica().hasRejoinedEpoch()));
         }
     }
 

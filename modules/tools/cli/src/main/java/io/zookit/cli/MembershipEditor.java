@@ -137,7 +137,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                     + " Run \"member add '" + line + "'\" when it is ready.");
         }
         if (config(status).version() != config(before).version()) {
-            throw refusal("The membership has changed meanwhile, and server " + id
+            throw refusal("The membership was changed concurrently, and server " + id
                     + " was not added. Run \"member add '" + line + "'\".");
         }
         return apply(status, result, "Added server " + id + " as a voter.");

@@ -99,7 +99,7 @@ class LocalSessionsAcrossRolesTest {
         assertEquals(0, fixture.state.localSessions().size());
     }
 
-    /** The write may still be on its way through another observer master. */
+    /** The write may still be in flight through another observer master. */
     @Test
     void anObserverWithAPendingWriteEndsItsSessionsUnderTheSameLeader() {
         fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
