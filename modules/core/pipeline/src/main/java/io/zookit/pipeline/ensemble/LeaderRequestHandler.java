@@ -31,9 +31,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +74,12 @@ public final class LeaderRequestHandler {
      * at most one member can do that (see {@code SessionMoves}).
      */
     private final Map<Long, Long> owners = new HashMap<>();
+
+    /**
+     * The sessions that have moved in this epoch, whose current timeout this leader therefore knows. The former server
+     * of such a session may still report activity, with a timeout that is too short.
+     */
+    private final Set<Long> moved = new HashSet<>();
 
     /**
      * The sessions whose creation is proposed but not yet applied here: sessions of learners' clients, and upgraded
@@ -229,13 +237,16 @@ public final class LeaderRequestHandler {
     }
 
     /**
-     * Handles an applied session creation. If the session's close was proposed in the meantime, marks the newly created
-     * session as closing.
+     * Handles an applied session creation. The new session takes over a timeout or a close that was proposed in the
+     * meantime.
      */
     public void opened(Session<ClientConnection> session) {
         Session<ClientConnection> proposed = opening.remove(session.id());
-        if (proposed != null && proposed.isClosing()) {
-            session.markClosing();
+        if (proposed != null) {
+            session.timeoutMillis(proposed.timeoutMillis());
+            if (proposed.isClosing()) {
+                session.markClosing();
+            }
         }
     }
 
@@ -257,7 +268,8 @@ public final class LeaderRequestHandler {
     private List<Long> restartTimeouts(List<TouchedSession> sessions) {
         List<Long> refused = new ArrayList<>();
         for (TouchedSession touched : sessions) {
-            if (!restartTimeout(touched.sessionId(), touched.timeoutMillis())) {
+            Session<ClientConnection> known = moved.contains(touched.sessionId()) ? find(touched.sessionId()) : null;
+            if (!restartTimeout(touched.sessionId(), known == null ? touched.timeoutMillis() : known.timeoutMillis())) {
                 refused.add(touched.sessionId());
             }
         }
@@ -307,6 +319,7 @@ public final class LeaderRequestHandler {
             return false;
         }
         owners.put(sessionId, link);
+        moved.add(sessionId);
         session.timeoutMillis(timeoutMillis);
         disconnect(session);
         return true;
@@ -378,6 +391,7 @@ public final class LeaderRequestHandler {
     /** Removes a closed session. */
     public void ended(long sessionId) {
         owners.remove(sessionId);
+        moved.remove(sessionId);
         confirm();
     }
 
@@ -386,6 +400,7 @@ public final class LeaderRequestHandler {
         waiting.clear();
         pendingRevalidations.clear();
         owners.clear();
+        moved.clear();
         opening.clear();
     }
 }

@@ -16,6 +16,7 @@ import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.TouchedSession;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +123,16 @@ class SessionMovesTest {
         assertEquals(PipelineFixture.TIMEOUT_MILLIS, session.loggedTimeoutMillis());
         fixture.resume(SESSION);
         assertEquals(1, fixture.proposals.queue().size());
+    }
+
+    @Test
+    void aLateReportOfTheFormerServerDoesNotShortenTheTimeout() {
+        become(Role.LEADING, true);
+        fixture.resume(SESSION);
+        fixture.commit();
+        fixture.leader.leasesRequested(LEARNER, List.of(new TouchedSession(SESSION, 1)));
+        fixture.pass(PipelineFixture.TIMEOUT_MILLIS - 1);
+        assertFalse(fixture.state.sessions().find(SESSION).isClosing());
     }
 
     @Test
