@@ -56,6 +56,10 @@ final class Leading extends ActiveRole {
     private boolean epochChosen;
     private long phaseDeadlineMillis;
     private long pingMillis;
+
+    /** When the voters are probed next, while too few of them have connected. */
+    private long probeMillis = Long.MAX_VALUE;
+
     private boolean wholeTick;
 
     Leading(Core core) {
@@ -120,6 +124,9 @@ final class Leading extends ActiveRole {
         epoch = core.epochs.accepted() + 1;
         phaseDeadlineMillis = core.nowMillis() + core.settings.initMillis();
         pingMillis = core.nowMillis() + core.settings.tickTimeMillis() / 2;
+        if (core.settings.supervises()) {
+            probeMillis = core.nowMillis() + core.settings.notificationMillisMin();
+        }
         core.admitEarlyLearners(this);
         chooseEpochIfEnough();
     }
@@ -251,6 +258,7 @@ final class Leading extends ActiveRole {
     private void chooseEpochIfEnough() {
         if (!epochChosen && core.quorum().holds(id -> id == core.serverId() || introduced.contains(id))) {
             epochChosen = true;
+            probeMillis = Long.MAX_VALUE;
             core.epochs.accept(epoch);
             phaseDeadlineMillis = core.nowMillis() + core.settings.initMillis();
         }
@@ -508,12 +516,17 @@ final class Leading extends ActiveRole {
     @Override
     void tick() {
         if (stalls.leaderMustStepDown()) {
-            core.startElection("this server's storage has made no progress for syncLimit");
+            core.startElection("this server's storage has made no progress");
             return;
         }
         if (!serves() && core.nowMillis() >= phaseDeadlineMillis) {
             core.startElection("no quorum has synchronized with this server within initLimit");
             return;
+        }
+        if (core.nowMillis() >= probeMillis) {
+            // A voter that has returned to the former leader sends no further vote by itself.
+            probeMillis = core.nowMillis() + core.settings.notificationMillisMin();
+            core.election.probe(core.voters());
         }
         learners.dropSilent();
         if (serves()) {
@@ -543,7 +556,7 @@ final class Leading extends ActiveRole {
         if (serves() && publisher.isDue()) {
             return core.nowMillis();
         }
-        long phaseEnd = serves() ? Long.MAX_VALUE : phaseDeadlineMillis;
+        long phaseEnd = serves() ? Long.MAX_VALUE : Math.min(phaseDeadlineMillis, probeMillis);
         // Once the storage is stalled, the pings are frequent enough to decide whether to step down.
         long end = core.storageIsStalled() ? phaseEnd : Math.min(phaseEnd, core.storage.deadlineMillis());
         end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));

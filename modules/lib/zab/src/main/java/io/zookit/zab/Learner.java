@@ -51,6 +51,7 @@ final class Learner {
     private long ackedZxid;
     private long deadlineMillis;
     private long progressMillis;
+    private long ackMillis;
     private long sentBytes;
     private long confirmedBytes;
     private long pingsSent;
@@ -264,6 +265,7 @@ final class Learner {
     void acked(long zxid, long nowMillis) {
         if (zxid > ackedZxid) {
             ackedZxid = zxid;
+            ackMillis = nowMillis - progressMillis;
             progressMillis = nowMillis;
         }
     }
@@ -273,6 +275,11 @@ final class Learner {
         if (ackedZxid >= previousZxid) {
             progressMillis = nowMillis;
         }
+    }
+
+    /** Returns how long the latest acknowledgement took. */
+    long ackMillis() {
+        return ackMillis;
     }
 
     long progressMillis() {

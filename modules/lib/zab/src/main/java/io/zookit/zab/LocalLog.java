@@ -21,6 +21,9 @@ final class LocalLog {
     /** The heap that a transaction takes while it waits for the disk, in addition to its record. */
     private static final int QUEUE_ENTRY_BYTES = 64;
 
+    /** The limit of the backlog, as a multiple of the limit of the in-memory history. */
+    private static final int BACKLOG_FACTOR = 8;
+
     private final ZabEffects effects;
     private final long backlogBytesMax;
     private final RecentLog recent;
@@ -46,7 +49,7 @@ final class LocalLog {
     LocalLog(ZabSettings settings, History stored, long origin, long firstWriteZxid, ZabEffects effects) {
         this.firstWriteZxid = firstWriteZxid;
         this.effects = effects;
-        this.backlogBytesMax = settings.historyBytesMax();
+        this.backlogBytesMax = Math.min(BACKLOG_FACTOR * settings.historyBytesMax(), settings.linkBytesMax());
         this.base = stored;
         this.origin = origin;
         this.lastZxid = stored.lastZxid();
@@ -73,8 +76,8 @@ final class LocalLog {
     }
 
     /**
-     * Returns whether the <em>backlog</em>, the transactions that are not durable yet, has reached its limit. They are
-     * part of the {@link RecentLog}, whose limit they share.
+     * Returns whether the <em>backlog</em>, the transactions that are not durable yet, has reached its limit. They stay in
+     * the {@link RecentLog}, like those that are queued for a slow learner.
      */
     boolean isBacklogFull() {
         return backlogBytes > backlogBytesMax;

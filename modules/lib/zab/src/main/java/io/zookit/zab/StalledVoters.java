@@ -1,6 +1,7 @@
 package io.zookit.zab;
 
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how a leader responds to voters whose disks have made no progress for {@code syncLimit}. Disconnecting a
@@ -16,6 +17,9 @@ final class StalledVoters {
      * file takes up to that many fsyncs. Unlike an Apache follower, it also limits the memory for unlogged proposals.
      */
     private static final int ZOOKIT_FOLLOWER_PERIODS = 5;
+
+    /** How many times faster than the leader's disk the followers must be for it to step down early. */
+    private static final int FASTER_FACTOR = 4;
 
     private final Core core;
     private final Learners learners;
@@ -44,8 +48,12 @@ final class StalledVoters {
         }
     }
 
-    /** Returns whether the leader's own stalled disk holds up writes that another leader could commit. */
+    /** Returns whether the leader's own stalled disk blocks writes that another leader could commit. */
     boolean leaderMustStepDown() {
+        if (isOutrun()) {
+            // This also keeps the server from being elected again.
+            core.storage.declareStalled();
+        }
         if (!core.storageIsStalled()) {
             return false;
         }
@@ -54,6 +62,22 @@ final class StalledVoters {
         }
         boolean commits = !core.log.isBacklogFull() && quorumIsProgressing(learners::hasHistory);
         return !commits && quorumIsProgressing(id -> learners.ofVoter(id) != null || core.election.isLinked(id));
+    }
+
+    /** Returns whether a full backlog has blocked writes for half a tick, although a quorum of followers is much faster. */
+    private boolean isOutrun() {
+        long waitMillis = core.storage.waitMillis(core.nowMillis());
+        return waitMillis >= core.settings.tickTimeMillis() / 2
+                && core.log.isBacklogFull()
+                && broadcast.committedZxid() > core.committedZxid()
+                && core.quorum().holds(id -> isFasterThan(learners.ofVoter(id), waitMillis / FASTER_FACTOR));
+    }
+
+    private boolean isFasterThan(@Nullable Learner follower, long millis) {
+        return follower != null
+                && follower.isSynced()
+                && follower.ackMillis() < millis
+                && !owesAckSince(follower, core.nowMillis() - millis);
     }
 
     /** Returns whether the candidates that are not known to be slow form a quorum. */

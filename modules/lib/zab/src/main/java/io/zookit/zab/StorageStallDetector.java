@@ -11,6 +11,7 @@ final class StorageStallDetector {
     private final Epochs epochs;
     private final long syncMillis;
     private long movedMillis;
+    private boolean declared;
 
     StorageStallDetector(ZabSettings settings, LocalLog log, Epochs epochs) {
         this.log = log;
@@ -28,10 +29,21 @@ final class StorageStallDetector {
     /** Records that the storage has made progress. */
     void moved(long nowMillis) {
         movedMillis = nowMillis;
+        declared = false;
+    }
+
+    /** Treats the storage as stalled until it makes progress, although the time limit has not been reached. */
+    void declareStalled() {
+        declared = true;
+    }
+
+    /** Returns for how long a write has been pending without progress. */
+    long waitMillis(long nowMillis) {
+        return isIdle() ? 0 : nowMillis - movedMillis;
     }
 
     boolean hangs(long nowMillis) {
-        return !isIdle() && nowMillis - movedMillis >= limitMillis();
+        return !isIdle() && (declared || nowMillis - movedMillis >= limitMillis());
     }
 
     /** Returns whether half of the time until a stall has passed. */

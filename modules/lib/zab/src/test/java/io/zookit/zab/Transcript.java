@@ -137,7 +137,11 @@ final class Transcript implements ZabEffects {
         long last = ends.isEmpty() ? after : ends.get(ends.size() - 1);
         membership = Membership.parse(members(words, 3)).withVersion(zxid(options.getOrDefault("version", "0/0")));
         ZabSettings settings = ZabSettings.of(number(words[1]), 200, 10, 5)
-                .withHistory(4, 1 << 20, Long.parseLong(options.getOrDefault("disk", "100")))
+                .withHeartbeatTimeout(Integer.parseInt(options.getOrDefault("heartbeat", "-1")))
+                .withHistory(
+                        4,
+                        Long.parseLong(options.getOrDefault("memory", "1048576")),
+                        Long.parseLong(options.getOrDefault("disk", "100")))
                 .withBounds(
                         Long.parseLong(options.getOrDefault("link", "1000000")),
                         Long.parseLong(options.getOrDefault("counter", "1000000")))

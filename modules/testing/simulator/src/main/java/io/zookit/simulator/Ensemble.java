@@ -26,8 +26,8 @@ final class Ensemble {
     static final int NOTIFICATION_MILLIS_MAX = 30 * TICK_MILLIS;
     private static final int HISTORY_BYTES_MAX = 1 << 20;
 
-    /** A limit that a stalled disk reaches. It also limits the transactions that are applied but not yet durable. */
-    private static final int SMALL_HISTORY_BYTES_MAX = 4 << 10;
+    /** Small enough for a stalled disk to fill the backlog, whose limit is derived from it. */
+    private static final int SMALL_HISTORY_BYTES_MAX = 512;
 
     private static final int QUORUM_PORT = 2888;
     private static final int ELECTION_PORT = 3888;
