@@ -134,7 +134,8 @@ final class PipelineSettings {
                 config.flag("leaderServes"),
                 config.tickTimeMillis() / 2,
                 readsOnly(config) ? readOnlyAfterMillis : EnsembleOptions.NEVER,
-                newSessions(config));
+                newSessions(config),
+                config.entries().stream().anyMatch(entry -> entry.key().endsWith("observerMasterPort")));
     }
 
     private static SessionScope newSessions(Config config) {

@@ -376,22 +376,24 @@ class LocalSessionsTest {
     }
 
     @Test
-    void leaderChangeEndsLocalSessionsButNotUpgradedOnes() {
+    void localAndUpgradedSessionsSurviveALeaderChange() {
         try (TestEnsemble ensemble = start(true)) {
             int follower = ensemble.follower();
             try (RawClient local = RawClient.open(ensemble.address(follower));
                     RawClient known = RawClient.open(ensemble.address(follower))) {
                 assertEquals(0, known.create("/kept", "", EPHEMERAL).error());
                 ensemble.stop(ensemble.leader());
-                assertTrue(local.isClosedByServer());
                 ensemble.awaitServing();
                 try (RawClient again = RawClient.connect(ensemble.address(follower));
-                        RawClient lost = RawClient.connect(ensemble.address(follower))) {
+                        RawClient kept = RawClient.connect(ensemble.address(follower))) {
                     assertEquals(
                             known.session().sessionId(),
                             resume(again, known.session()).sessionId());
                     assertEquals(0, again.exists("/kept", false).error());
-                    assertEquals(0, resume(lost, local.session()).timeoutMillis());
+                    assertEquals(
+                            local.session().sessionId(),
+                            resume(kept, local.session()).sessionId());
+                    assertEquals(0, kept.create("/local", "", 0).error());
                 }
             }
         }

@@ -63,6 +63,7 @@ public final class RoleTransitions implements TimedTask {
     private final LeaderWait wait;
     private final LeaderWait localWait;
     private final boolean leaderServes;
+    private final boolean observerMasters;
     private final Summary unavailableMillis = new Summary();
     private long lookingCount;
     /** The epoch of the last role. */
@@ -112,6 +113,7 @@ public final class RoleTransitions implements TimedTask {
         this.readOnly = readOnly;
         this.wait = new LeaderWait(options.leaderWaitMillis());
         this.localWait = new LeaderWait(LOCAL_WAIT_FACTOR * options.leaderWaitMillis());
+        this.observerMasters = options.observerMasters();
         this.leaderServes = options.leaderServes();
         this.sinceMillis = clock.monotonicMillis();
         startLeaderWait(sinceMillis);
@@ -158,7 +160,7 @@ public final class RoleTransitions implements TimedTask {
         }
         if (epoch > lastEpoch || !requestsInDoubt) {
             resumeClients(knowsAllMoves(epoch, previousEpoch));
-        } else if (next == Role.FOLLOWING
+        } else if ((next == Role.FOLLOWING || !observerMasters)
                 && role.fencesSessions()
                 && sessions.local().exist()) {
             resumeAfterSync(nowMillis);
@@ -171,7 +173,7 @@ public final class RoleTransitions implements TimedTask {
     }
 
     /**
-     * Keeps the local sessions of a follower that has rejoined the same leader. A Zookit leader handles the requests from
+     * Keeps the local sessions of a learner that has rejoined the same leader directly. A Zookit leader handles the requests from
      * the lost connection before any from the new one, so none is in doubt once a sync has completed.
      */
     private void resumeAfterSync(long nowMillis) {

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
-import io.zookit.model.Txn;
 import io.zookit.monitoring.Statistics;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -72,9 +71,6 @@ public final class SessionLifecycle {
     private final List<ClientConnection> activeConnections = new ArrayList<>();
     /** The connections that are trying to resume a session whose close is proposed, by session id. */
     private final Map<Long, List<ClientConnection>> awaitingClose = new HashMap<>();
-
-    /** The connections that resume a session once its longer timeout is logged, by session id. */
-    private final Map<Long, ClientConnection> awaitingTimeout = new HashMap<>();
 
     private long nowMillis;
     /** Whether the latest expiry check ran so late that this server must have been paused. */
@@ -198,7 +194,7 @@ public final class SessionLifecycle {
     public void opened(long sessionId, int timeoutMillis, InFlight write) {
         Session<ClientConnection> existing = state.sessions().find(sessionId);
         if (existing != null) {
-            timeoutLogged(existing, timeoutMillis, write.connection());
+            existing.loggedTimeoutMillis(timeoutMillis);
             return;
         }
         Session<ClientConnection> upgraded = localSessions.upgraded(sessionId);
@@ -219,15 +215,6 @@ public final class SessionLifecycle {
                 write.connection() == null ? replication.takeWaitingConnection(sessionId) : write.connection();
         if (connection != null && !connection.isClosed()) {
             attachNew(connection, session);
-        }
-    }
-
-    private void timeoutLogged(
-            Session<ClientConnection> session, int timeoutMillis, @Nullable ClientConnection resuming) {
-        session.loggedTimeoutMillis(timeoutMillis);
-        if (resuming != null && awaitingTimeout.remove(session.id(), resuming) && !resuming.isClosed()) {
-            session.timeoutMillis(timeoutMillis);
-            attach(resuming, session);
         }
     }
 
@@ -274,24 +261,8 @@ public final class SessionLifecycle {
             // propose expiring a session before it detects that it was replaced, and that proposal never commits.
             awaitEnd(connection, session.id());
         } else {
-            ClientConnection superseded = awaitingTimeout.remove(session.id());
-            if (superseded != null) {
-                replies.close(superseded);
-            }
-            if (role.isStandalone() && timeoutMillis > session.loggedTimeoutMillis()) {
-                logTimeout(connection, session, timeoutMillis);
-            } else {
-                resume(connection, session, timeoutMillis);
-            }
+            resume(connection, session, timeoutMillis);
         }
-    }
-
-    /** Logs a longer timeout, so that it survives a restart. The client gets its connect response afterwards. */
-    private void logTimeout(ClientConnection connection, Session<ClientConnection> session, int timeoutMillis) {
-        disconnect(session.revoke());
-        expiry.touch(session.id(), timeoutMillis, clock.monotonicMillis());
-        awaitingTimeout.put(session.id(), connection);
-        propose.propose(propose.nextHeader(session.id(), 0), new Txn.CreateSession(timeoutMillis), connection, null);
     }
 
     /** Resumes a session without a move transaction. The new connection gets no response until the session's earlier writes are applied. */

@@ -63,6 +63,10 @@ public final class Snapshots implements AutoCloseable {
     private final LongSupplier syncedZxid;
     private final Runnable announce;
     private final ServerClock clock;
+
+    /** A standalone server does not log a changed session timeout, so only its snapshots record that. */
+    private final boolean isStandalone;
+
     private final Workers workers;
     private final RandomGenerator random;
     private final Statistics statistics;
@@ -136,6 +140,7 @@ public final class Snapshots implements AutoCloseable {
             SnapshotOptions options) {
         this.state = server.state();
         this.clock = server.clock();
+        this.isStandalone = server.role().isStandalone();
         this.statistics = server.statistics();
         this.diskSpace = diskSpace;
         this.storage = storage;
@@ -325,8 +330,8 @@ public final class Snapshots implements AutoCloseable {
     private void begin() {
         List<SnapshotWriteJob.OpenSession> sessions = new ArrayList<>();
         state.sessions()
-                .forEach(session ->
-                        sessions.add(new SnapshotWriteJob.OpenSession(session.id(), session.loggedTimeoutMillis())));
+                .forEach(session -> sessions.add(new SnapshotWriteJob.OpenSession(
+                        session.id(), isStandalone ? session.timeoutMillis() : session.loggedTimeoutMillis())));
         long zxid = state.tree().lastZxid();
         BooleanSupplier isLogged = zxid == recoveredZxid ? () -> true : () -> syncedZxid.getAsLong() >= zxid;
         SnapshotWriteJob started = new SnapshotWriteJob(
