@@ -187,7 +187,10 @@ final class Availability {
         List<Probe> running = probes(SimulatedServer::isUp);
         await(running, DELAYED_MICROS_MAX);
         complete(running, Probe::write, DELAYED_MICROS_MAX);
-        require(running, probe -> probe.lostSessions() == 0, "has lost its session");
+        // A slow election can start read-only mode, whose end also ends the local sessions.
+        if (!world.deployment.readOnlyMode() || world.deployment.sessionScope() == SessionScope.GLOBAL) {
+            require(running, probe -> probe.lostSessions() == 0, "has lost its session");
+        }
         if (!world.deployment.isMixed()) {
             // An observer may dial the former leader until its clients' wait is over, or lack session fencing.
             requireConnections(probes(server -> otherVoters(leader).contains(server)
