@@ -9,11 +9,13 @@ import io.zookit.simulator.world.RandomStream;
 import io.zookit.zab.ZabSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Checks that the ensemble keeps serving (invariants L3 and L11 to L18). After the random faults have ended, this class injects
@@ -171,6 +173,8 @@ final class Availability {
      */
     private void replaceLeader(SimulatedServer leader, SingleFault fault) {
         rule = "L13";
+        Map<SimulatedServer, Integer> disruptionsBefore = otherVoters(leader).stream()
+                .collect(Collectors.toMap(server -> server, Availability::disruptiveElections));
         probes.stream().filter(probe -> chance.coin()).forEach(Probe::write);
         runFor(chance.between(0, 2_000));
         switch (fault) {
@@ -193,9 +197,13 @@ final class Availability {
         }
         if (!world.deployment.isMixed()) {
             // An observer may dial the former leader until its clients' wait is over, or lack session fencing.
-            requireConnections(probes(server -> otherVoters(leader).contains(server)
-                    && !process(server).replica().hasRejoinedEpoch()));
+            requireConnections(probes(server -> disruptionsBefore.containsKey(server)
+                    && disruptionsBefore.get(server) == disruptiveElections(server)));
         }
+    }
+
+    private static int disruptiveElections(SimulatedServer server) {
+        return process(server).replica().disruptiveElections();
     }
 
     /** A leader that was replaced during a pause completes no sync, although its leases are still valid (I20). */

@@ -45,7 +45,8 @@ final class Replica {
 
     private Role role = Role.LOOKING;
     private long lastEpoch;
-    private boolean rejoinedEpoch;
+    private long lookingSinceMillis;
+    private int disruptiveElections;
     private long newestZxid;
     private long committedZxid;
     private long reportedZxid;
@@ -162,9 +163,15 @@ final class Replica {
     }
 
     void roleChanged(Role changed, long epoch) {
+        long nowMillis = server.clock().monotonicMillis();
         if (changed != Role.LOOKING) {
-            rejoinedEpoch = epoch == lastEpoch;
+            long waitMillis = world.deployment.ensembleOptions().leaderWaitMillis();
+            if (epoch == lastEpoch || nowMillis - lookingSinceMillis >= waitMillis) {
+                disruptiveElections++;
+            }
             lastEpoch = epoch;
+        } else if (role != Role.LOOKING) {
+            lookingSinceMillis = nowMillis;
         }
         role = changed;
     }
@@ -201,9 +208,12 @@ final class Replica {
         return role;
     }
 
-    /** Returns whether the current role has the same epoch as the one before it. */
-    boolean hasRejoinedEpoch() {
-        return rejoinedEpoch;
+    /**
+     * Returns the number of elections that may close client connections: those that outlasted the clients' wait for a
+     * leader, and those that ended in the same epoch.
+     */
+    int disruptiveElections() {
+        return disruptiveElections;
     }
 
     boolean isServing() {
