@@ -106,7 +106,7 @@ class RunbookIT {
     private void heapFull() throws Exception {
         create("/big", 12);
         restart(3, "limits.dataBytes=1048576");
-        awaitStatus(1, "Server 3 has a full heap");
+        awaitStatus(1, "Server 3 has a heap that is too small for the data");
         variables.put("ZNODE", "/big");
         run(next("Heap full"), 3).expect(0, "/big");
         run(next("Heap full"), 3);
