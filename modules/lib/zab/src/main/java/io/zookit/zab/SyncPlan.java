@@ -76,7 +76,8 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
                 : snapshot(common, history, logTransactionsMax);
     }
 
-    private static SyncPlan snapshot(long atLeastZxid, History history, long logTransactionsMax) {
+    /** Returns the plan that sends a snapshot which includes a zxid. */
+    static SyncPlan snapshot(long atLeastZxid, History history, long logTransactionsMax) {
         long recent = logTransactionsMax == WHOLE_LOG ? 0 : history.before(logTransactionsMax);
         return new SyncPlan(Source.SNAPSHOT, false, Math.max(atLeastZxid, recent));
     }

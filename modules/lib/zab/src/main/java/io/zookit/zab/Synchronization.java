@@ -46,6 +46,9 @@ final class Synchronization {
                 // Until a quorum has the history, send the log regardless of its length: no newer snapshot can be taken
                 // yet, and the quorum may need this learner.
                 broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
+        if (plan.truncate() && needsSnapshotToRollBack(learner, committed)) {
+            plan = SyncPlan.snapshot(learner.lastZxid(), core.log.history().upTo(committed), logMax);
+        }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (learner.isObserver() && isAtLimit(snapshot)) {
             learner.throttle();
@@ -63,6 +66,17 @@ final class Synchronization {
         }
         learner.send(plan.truncate() ? new QuorumMessage.Trunc(plan.fromZxid()) : new QuorumMessage.Diff(committed));
         continueAfter(learner, plan.fromZxid());
+    }
+
+    /**
+     * Returns whether a diverged learner gets a snapshot instead of TRUNC. An Apache ZooKeeper member that wins an
+     * election writes a snapshot of its uncommitted transactions, and reloads that snapshot after TRUNC. Only a snapshot
+     * of a later epoch supersedes it. Such a member offers no protocol extension.
+     */
+    private boolean needsSnapshotToRollBack(Learner learner, long committedZxid) {
+        return !learner.supportsSessionFencing()
+                && broadcast.hasBegun()
+                && Zxid.epoch(committedZxid) > Zxid.epoch(learner.lastZxid());
     }
 
     private boolean isAtLimit(boolean snapshot) {
