@@ -120,7 +120,7 @@ final class InboundBufferBudget {
     /** Closes stalled connections and wakes as many waiting ones as the budget may allow. Called periodically. */
     void check(int bytesEach) {
         long now = clockNanos.getAsLong();
-        // The longer the queue, the sooner a stalled connection must make way.
+        // The longer the queue, the sooner a stalled connection is closed.
         long stallNanos = Math.max(STALL_NANOS_MIN, STALL_NANOS / (1 + waiting.size() / FINISHING_MAX));
         long stallChecks = STALL_CHECKS * stallNanos / STALL_NANOS;
         List<Reader> stuck = new ArrayList<>();
