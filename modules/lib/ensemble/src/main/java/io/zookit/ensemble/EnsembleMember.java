@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs this server as a member of an ensemble, by connecting the Zab state machine to the storage, the peer connections
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * member's event loop. The peer connections report their events directly on the event loop.
  */
 public final class EnsembleMember implements EnsembleConsensus {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
+
+    private final QuorumLossWarning quorumLoss = new QuorumLossWarning();
     private final MemberSettings settings;
     private final MemberParts parts;
     private final LatestMembershipStatus standing;
@@ -182,6 +187,9 @@ public final class EnsembleMember implements EnsembleConsensus {
             now.bridge().proceed();
             standing.update(now.node());
             now.times().checkPhase(now.node(), roundMillis);
+            quorumLoss
+                    .at(roundMillis, now.node().phase(), now.node().membership(), now.node()::votersSilentSince)
+                    .ifPresent(LOG::warn);
         }
     }
 

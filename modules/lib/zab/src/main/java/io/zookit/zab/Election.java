@@ -51,6 +51,12 @@ final class Election {
     /** The first client write that each voter in {@code origins} has reported. */
     private final Map<Long, FirstWrite> firstWrites = new TreeMap<>();
 
+    /** The epoch in the last vote of each voter in {@code origins}. */
+    private final Map<Long, Long> epochs = new TreeMap<>();
+
+    /** When each voter last sent a notification that was counted. */
+    private final Map<Long, Long> votedMillis = new TreeMap<>();
+
     private long round;
     private long probeMillis = Long.MIN_VALUE;
     private long reconnectMillis = Long.MIN_VALUE;
@@ -110,6 +116,7 @@ final class Election {
      */
     void recordNotification(long serverId, ElectionNotification received) {
         linkMonitor.recordReceived(serverId, core.nowMillis());
+        votedMillis.put(serverId, core.nowMillis());
         boolean senderLooking = received.state() == PeerState.LOOKING;
         if (received.state() == PeerState.OBSERVING || (senderLooking && received.leader() == Membership.NO_SERVER)) {
             observes(serverId, true);
@@ -119,13 +126,16 @@ final class Election {
     }
 
     /** Records whether a voter's notification reports committed data and, if so, the origin of that data. */
-    void recordOrigin(long serverId, byte @Nullable [] configText) {
+    void recordOrigin(long serverId, ElectionNotification received) {
+        byte[] configText = received.config();
         firstWrites.remove(serverId);
+        epochs.remove(serverId);
         if (!HistoryOrigin.isPresent(configText)) {
             origins.remove(serverId);
         } else if (core.isVoter(serverId)) {
             origins.put(serverId, HistoryOrigin.in(configText));
             firstWrites.put(serverId, FirstWrite.in(configText));
+            epochs.put(serverId, received.peerEpoch());
         }
     }
 
@@ -160,7 +170,18 @@ final class Election {
     boolean hasForeignHistory(long serverId) {
         long ours = core.floor.origin();
         long theirs = originOf(serverId);
-        return ours != HistoryOrigin.UNKNOWN && theirs != HistoryOrigin.UNKNOWN && ours != theirs;
+        if (ours == HistoryOrigin.UNKNOWN) {
+            return core.floor.zxid() != 0
+                    && HistoryOrigin.predates(core.log.lastZxid(), theirs, epochs.getOrDefault(serverId, 0L));
+        }
+        return theirs != HistoryOrigin.UNKNOWN && ours != theirs;
+    }
+
+    /** Returns the other voters from which no notification was counted since the given time. */
+    SortedSet<Long> votersSilentSince(long millis) {
+        SortedSet<Long> silent = core.voters();
+        silent.removeIf(id -> id == core.serverId() || votedMillis.getOrDefault(id, Long.MIN_VALUE) >= millis);
+        return silent;
     }
 
     /** Records whether a server acts as an observer or as a follower. */

@@ -1,5 +1,7 @@
 package io.zookit.zab;
 
+import io.zookit.model.Zxid;
+import io.zookit.wire.ForcedOrigin;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,17 @@ public final class HistoryOrigin {
             hash = (hash ^ (firstRecord[i] & 0xff)) * HASH_PRIME;
         }
         return hash == UNKNOWN ? HASH_BASIS : hash;
+    }
+
+    /**
+     * Returns whether a history belongs to the ensemble from which a {@linkplain ForcedOrigin forced} one was created.
+     *
+     * @param lastZxid the end of the history in question
+     * @param origin the origin of an ensemble that may have been forced
+     * @param epoch an epoch that the ensemble with that origin has reached
+     */
+    static boolean predates(long lastZxid, long origin, long epoch) {
+        return lastZxid > 0 && Zxid.epoch(lastZxid) < ForcedOrigin.firstEpoch(origin, epoch);
     }
 
     /** Appends an origin comment to a member list. */

@@ -278,6 +278,11 @@ final class Leading extends ActiveRole {
     private void acceptedEpoch(Learner learner, QuorumMessage.AckEpoch ack) {
         if (learner.step() != Learner.Step.DISCOVERY || !learner.leaderInfoSent()) {
             learners.drop(learner, "sent ACKEPOCH before LEADERINFO");
+        } else if (HistoryOrigin.predates(ack.lastZxid(), core.log.origin(), epoch)) {
+            learners.drop(
+                    learner,
+                    "server " + learner.serverId() + " has the data of the ensemble that force-quorum replaced."
+                            + " Stop it, and start it with an empty data directory");
         } else if (phase != Phase.DISCOVERY) {
             learner.accepted(ack.lastZxid(), ack.currentEpoch());
             synchronization.begin(learner);

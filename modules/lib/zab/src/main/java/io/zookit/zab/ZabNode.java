@@ -7,6 +7,7 @@ import io.zookit.wire.QuorumMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,7 @@ public final class ZabNode {
         if (!isRunning() || serverId == core.serverId()) {
             return;
         }
-        core.election.recordOrigin(serverId, vote.config());
+        core.election.recordOrigin(serverId, vote);
         if (core.emptyHistory.yieldsTo(serverId, vote)) {
             core.discardHistory(serverId);
         }
@@ -540,6 +541,14 @@ public final class ZabNode {
     /** Returns the server from which this one receives transactions: the leader, or for an observer possibly a follower. */
     public long upstream() {
         return core.role().upstream();
+    }
+
+    /**
+     * Returns the other voters that have not taken part in an election with this server since the given time. A server
+     * that is looking for a leader probes silent voters every second.
+     */
+    public SortedSet<Long> votersSilentSince(long millis) {
+        return core.election.votersSilentSince(millis);
     }
 
     /** Returns the counts of the followers and observers that are connected to this server. */

@@ -1,0 +1,68 @@
+package io.zookit.ensemble;
+
+import io.zookit.zab.Member;
+import io.zookit.zab.Membership;
+import io.zookit.zab.Phase;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/** Produces a repeated warning that names the missing voters while this server has no leader. Not thread-safe. */
+final class QuorumLossWarning {
+    /** An ordinary election or the start of an ensemble takes less time. */
+    static final long FIRST_MILLIS = 10_000;
+
+    static final long REPEAT_MILLIS = 30_000;
+
+    /** The silence after which a voter is reported as missing. */
+    private static final long SILENCE_MILLIS = 5_000;
+
+    private static final long SERVING = Long.MIN_VALUE;
+
+    private long sinceMillis = SERVING;
+    private long dueMillis;
+
+    /**
+     * Returns the warning to log, or empty if none is due. Call at least once a second while there is no leader.
+     *
+     * @param silentSince returns the other voters that have sent no vote since a time
+     */
+    Optional<String> at(long nowMillis, Phase phase, Membership members, LongFunction<Set<Long>> silentSince) {
+        if (phase == Phase.BROADCAST) {
+            sinceMillis = SERVING;
+            return Optional.empty();
+        }
+        if (sinceMillis == SERVING) {
+            sinceMillis = nowMillis;
+            dueMillis = nowMillis + FIRST_MILLIS;
+        }
+        // In the other phases a leader has been elected, and the voters send no votes.
+        if (phase != Phase.ELECTION || nowMillis < dueMillis) {
+            return Optional.empty();
+        }
+        dueMillis = nowMillis + REPEAT_MILLIS;
+        return Optional.of(text(nowMillis - sinceMillis, members, silentSince.apply(nowMillis - SILENCE_MILLIS)));
+    }
+
+    private static String text(long millis, Membership members, Set<Long> silent) {
+        String event = "No quorum for " + millis / 1_000 + " s, so this server cannot process writes: ";
+        if (silent.isEmpty()) {
+            return event + "all voters respond, but they have not established a leader. Check the earlier messages in"
+                    + " the log of each voter";
+        }
+        return event + "missing " + silent.stream().map(id -> name(id, members)).collect(Collectors.joining(", "))
+                + " of the voters " + members.voters()
+                + ". Start the missing servers, or restore the network; see \"Quorum lost\" in docs/runbook.md";
+    }
+
+    private static String name(long id, Membership members) {
+        Member member = members.member(id);
+        if (member == null) {
+            return "server " + id;
+        }
+        Member.Address address = member.addresses().get(0);
+        String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
+        return "server " + id + " (" + host + ":" + address.electionPort() + ")";
+    }
+}
