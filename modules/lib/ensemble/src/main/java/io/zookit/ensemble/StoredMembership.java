@@ -1,11 +1,20 @@
 package io.zookit.ensemble;
 
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
+import io.zookit.model.ZnodePath;
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.zab.Membership;
 import io.zookit.zab.MembershipFormatException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,21 +92,35 @@ public final class StoredMembership {
      * before its predecessor is committed. The newest committed one is saved immediately, since the log may be purged.
      * Call before the log thread starts.
      *
+     * <p>A reconfiguration that precedes a gap in the log is the exception. Apache ZooKeeper keeps its log when it
+     * receives a snapshot from the leader, including transactions that were never committed. The snapshot's own
+     * membership applies then.
+     *
      * <p>The part of the log that precedes the newest snapshot can be long. That part is skipped once {@link #settle}
      * has recorded that its reconfigurations are stored.
      */
     public Recovered recover(Membership newest, long snapshotZxid) {
         Membership counts = newest;
-        Membership undecided = null;
+        List<Membership> later = new ArrayList<>();
         try (LogReader reader = storage.log().read(Math.max(newest.version(), settledZxid()))) {
             while (reader.next()) {
                 Membership found = Membership.broughtBy(reader.zxid(), reader.record());
                 if (found != null && reader.zxid() <= snapshotZxid) {
                     counts = found;
                 } else if (found != null) {
-                    counts = undecided == null ? counts : undecided;
-                    undecided = found;
+                    later.add(found);
                 }
+            }
+        }
+        if (counts != newest && counts.version() < storage.log().unbrokenFrom()) {
+            Membership committed = inSnapshot(snapshotZxid, counts);
+            counts = committed.version() > newest.version() ? committed : newest;
+        }
+        Membership undecided = null;
+        for (Membership found : later) {
+            if (found.version() > counts.version()) {
+                counts = undecided == null ? counts : undecided;
+                undecided = found;
             }
         }
         if (counts != newest) {
@@ -105,6 +128,35 @@ public final class StoredMembership {
         }
         settle(snapshotZxid);
         return new Recovered(counts, undecided);
+    }
+
+    /** Returns the membership in a snapshot, or the logged one if the snapshot is corrupt or has none. */
+    private Membership inSnapshot(long zxid, Membership logged) {
+        AtomicReference<Membership> found = new AtomicReference<>(logged);
+        try {
+            storage.snapshots().read(zxid, new SnapshotSink() {
+                @Override
+                public void session(long id, int timeoutMillis) {}
+
+                @Override
+                public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+                    if (data != null && data.hasRemaining() && path.equals(ZnodePath.CONFIG)) {
+                        found.set(Membership.parse(
+                                StandardCharsets.UTF_8.decode(data.duplicate()).toString()));
+                    }
+                }
+
+                @Override
+                public void end(@Nullable Long digest) {}
+            });
+            return found.get();
+        } catch (CorruptStorageException | MembershipFormatException e) {
+            LOG.warn(
+                    "Cannot read the membership in the snapshot at zxid {} ({}); using the one in the log",
+                    Zxid.text(zxid),
+                    e.getMessage());
+            return logged;
+        }
     }
 
     private long settledZxid() {

@@ -3,7 +3,9 @@ package io.zookit.ensemble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
+import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The members that a storage speaks of. */
+/** Tests which membership a server recovers from its storage. */
 class StoredMembershipTest {
     private static final Membership CONFIGURED = Membership.parse("server.1=a:1:2\nserver.2=b:1:2");
     private static final Membership NEXT = Membership.parse("server.1=a:1:2\nserver.3=c:1:2");
@@ -110,6 +112,33 @@ class StoredMembershipTest {
         snapshot(Zxid.of(1, 3));
         stored.settle(Zxid.of(1, 3));
         assertEquals(new StoredMembership.Recovered(CONFIGURED, null), stored.recover(CONFIGURED, Zxid.of(1, 3)));
+    }
+
+    /** Apache ZooKeeper keeps a diverged log when it receives a snapshot from the leader. */
+    @Test
+    void reconfigurationBeforeAGapDoesNotApplyUnlessTheSnapshotHasIt() {
+        receiveSnapshot(CONFIGURED);
+        assertEquals(new StoredMembership.Recovered(CONFIGURED, null), stored.recover(CONFIGURED, Zxid.of(2, 5)));
+        assertEquals(CONFIGURED, stored.newest(CONFIGURED));
+    }
+
+    @Test
+    void membershipOfTheSnapshotReplacesAReconfigurationBeforeAGap() {
+        Membership committed = LAST.withVersion(Zxid.of(2, 3));
+        receiveSnapshot(committed);
+        assertEquals(new StoredMembership.Recovered(committed, null), stored.recover(CONFIGURED, Zxid.of(2, 5)));
+    }
+
+    private void receiveSnapshot(Membership members) {
+        try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(2, 5))) {
+            PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+            writer.node("/", null, Acl.OPEN_UNSAFE, stat);
+            writer.node("/zookeeper", null, Acl.OPEN_UNSAFE, stat);
+            writer.node(ZnodePath.CONFIG, StandardCharsets.UTF_8.encode(members.text()), Acl.OPEN_UNSAFE, stat);
+            writer.end(null);
+        }
+        storage.log().append(Zxid.of(2, 6), new byte[64]);
+        storage.log().sync();
     }
 
     private void snapshot(long zxid) {
