@@ -6,7 +6,6 @@ import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.Network;
 import io.zookit.simulator.world.RandomStream;
-import io.zookit.zab.ZabSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -232,9 +231,7 @@ final class Availability {
         probes.forEach(probe -> process(probe.server()).disk().slowLogForces(forceMicros));
         int valuesBefore = valuesSavedByLogThreads();
         // Starting a new log file takes several fsyncs. Only supervised members allow those to exceed the limit.
-        boolean supervised = world.servers.stream()
-                .allMatch(server ->
-                        Failovers.heartbeatTimeoutMillis(world.options, server.id()) != ZabSettings.NO_SUPERVISION);
+        boolean supervised = Failovers.areAllSupervised(world);
         BooleanSupplier exceedsLimit = () -> !supervised
                 && probes.stream()
                         .anyMatch(probe -> process(probe.server()).disk().longestLogTaskMicros() + forceMicros

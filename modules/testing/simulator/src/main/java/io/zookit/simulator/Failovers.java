@@ -62,6 +62,12 @@ public final class Failovers {
         return HEARTBEAT_TIMEOUT_MILLIS;
     }
 
+    /** Returns whether every server has the extension for heartbeats, member reports and relayed requests. */
+    static boolean areAllSupervised(World world) {
+        return world.servers.stream()
+                .allMatch(server -> heartbeatTimeoutMillis(world.options, server.id()) != ZabSettings.NO_SUPERVISION);
+    }
+
     /** Starts the transfers, which end with the other faults. */
     void start() {
         if (world.options.seed() >= FIRST_SEED && chance.coin()) {

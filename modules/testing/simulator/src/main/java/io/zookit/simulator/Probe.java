@@ -50,10 +50,12 @@ final class Probe {
     private final class Line implements Endpoint<ClientFrame> {
 
         private final Connection<ClientFrame> connection;
+        private final ServerProcess process;
         private boolean connected;
         private int unansweredPings;
 
-        Line(Connection<ClientFrame> connection) {
+        Line(Connection<ClientFrame> connection, ServerProcess process) {
+            this.process = process;
             this.connection = connection;
         }
 
@@ -88,7 +90,7 @@ final class Probe {
         }
         int machine = world.options.servers() + world.options.clients();
         Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
-        Line opened = new Line(connection);
+        Line opened = new Line(connection, process);
         line = opened;
         // Like kazoo, number the requests of each connection from 1.
         lastXid = 0;
@@ -123,6 +125,9 @@ final class Probe {
         if (current != null && current.connected) {
             current.unansweredPings++;
             current.connection.send(true, new ClientFrame.Ping());
+        } else if (current != null && current.process.isDead()) {
+            // A machine that loses power does not close its connections, so the connect request times out.
+            moveTo(server);
         }
     }
 

@@ -295,13 +295,20 @@ final class SimulatedClient {
                 ledger.add(lost.operation().path(), Operation.unanswered(number, lost.begin(), question));
             }
         }
-        if (world.deployment.isMixed()
-                && (world.deployment.earlyRevalidation() || Ensemble.usesObserverMasters(world.options))
-                && !pending.isEmpty()) {
-            // With an Apache leader or observer master, these requests may execute after those of the next connection.
+        if (!pending.isEmpty() && mayExecuteLate()) {
             replacePrivateZnode();
         }
         pending.clear();
+    }
+
+    /**
+     * Returns whether the requests of a connection may execute after those of the next one. An Apache leader allows
+     * that. So does a leader that cannot distinguish an observer master from its observers, because either of the two
+     * lacks that extension.
+     */
+    private boolean mayExecuteLate() {
+        return world.deployment.earlyRevalidation()
+                || (Ensemble.usesObserverMasters(world.options) && !Failovers.areAllSupervised(world));
     }
 
     private void received(Line current, ClientFrame frame) {

@@ -25,7 +25,8 @@ class SimulationTest {
     /** The same, of times when servers could lose their data, and members could change. */
     private static final long[] REMEMBERED_LATER = {
         15, 74, 100, 208, 327, 831, 1011, 500833, 501209, 2023800, 2036322, 5030384, 8014612, 8022205, 9009072,
-        31003625, 72003286, 222, 3014, 10121, 2000050, 5001423, 1001082, 5003975, 5005677, 5005725, 5007601
+        31003625, 72003286, 222, 3014, 10121, 2000050, 5001423, 1001082, 5003975, 5005677, 5005725, 5007601, 300020766,
+                300020844, 300021395
     };
 
     private final Map<String, Long> happened = new TreeMap<>();
