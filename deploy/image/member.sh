@@ -86,7 +86,7 @@ tool() {
     tls="$tls -Dzookeeper.ssl.keyStore.location=$(configured ssl.keyStore.location) -Dzookeeper.ssl.trustStore.location=$trusted"
   fi
   ZK_AUTH="digest:super:$(< "$password_file")" JVMFLAGS="" \
-    CLIENT_JVMFLAGS="-Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 $tls ${CLIENT_JVMFLAGS:-}" \
+    CLIENT_JVMFLAGS="-Xmx32m -XX:TieredStopAtLevel=1 $tls ${CLIENT_JVMFLAGS:-}" \
     timeout 60 "$bin/zkTool.sh" "${@:1:$#-1}" --timeout 10 "$server" ${operand:+"$operand"}
 }
 

@@ -155,8 +155,10 @@ if ! dump_with_plugin_classes && ! dump "$new.list"; then
   tail -n 20 "$work/output" >&2
   exit 1
 fi
+chmod u+w "$new"
+printf '\n%s\n' "$class_archive_trailer" >> "$new"
 # Root may make it for a server of another user, and with a umask of its own.
-chmod a+r "$new"
+chmod a=r "$new"
 # Java trusts what is in it, so all of it is on the disk before it counts.
 sync "$new" 2> /dev/null || sync
 mv -f "$new" "$archive"

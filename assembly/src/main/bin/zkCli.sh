@@ -30,16 +30,16 @@ for part in zookit-launchers zookit-shell zookit-client zookit-tree zookit-model
   done
 done
 read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
+default_tool_flags
 if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
   # Made by zkArchive.sh, as that of the server.
-  user_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
+  tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/client-classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")
 fi
 # With a person in front of it: lines are edited and completed, and much is deleted only after a question.
-! { [ -t 0 ] && [ -t 1 ]; } || user_flags+=("-Dzookit.prompt=true")
+! { [ -t 0 ] && [ -t 1 ]; } || tool_flags+=("-Dzookit.prompt=true")
 # Control characters in data are escaped only for a terminal.
-if [ -t 1 ]; then user_flags+=("-Dzookit.screen=true"); else user_flags+=("-Dzookit.screen=false"); fi
-if [ -t 2 ]; then user_flags+=("-Dzookit.terminal=true"); else user_flags+=("-Dzookit.terminal=false"); fi
+if [ -t 1 ]; then tool_flags+=("-Dzookit.screen=true"); else tool_flags+=("-Dzookit.screen=false"); fi
+if [ -t 2 ]; then tool_flags+=("-Dzookit.terminal=true"); else tool_flags+=("-Dzookit.terminal=false"); fi
 # JLine calls native code for the terminal.
-[ "$JAVA_FEATURE_VERSION" -lt 22 ] || user_flags+=("--enable-native-access=ALL-UNNAMED")
-exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR \
-  "${user_flags[@]}" -cp "${classpath#:}" org.apache.zookeeper.ZooKeeperMain "$@"
+[ "$JAVA_FEATURE_VERSION" -lt 22 ] || tool_flags+=("--enable-native-access=ALL-UNNAMED")
+exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${tool_flags[@]}" "${user_flags[@]}" -cp "${classpath#:}" org.apache.zookeeper.ZooKeeperMain "$@"

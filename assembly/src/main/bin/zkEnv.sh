@@ -15,6 +15,12 @@
 #   ZOO_CLASS_ARCHIVE          none: no archive of classes is used, and none is made after the first start
 # DIR/zookeeper-env.sh and DIR/java.env are read in this order, before the defaults are filled in.
 
+# Another script may source this file to get JAVA and CLASSPATH, with ZOOBINDIR unset or relative.
+case "${ZOOBINDIR:-}" in
+  /*/bin | /bin) ;;
+  *) ZOOBINDIR="$(CDPATH='' cd "${ZOOBINDIR:-$(dirname "${BASH_SOURCE[0]}")}" && pwd -P)" ;;
+esac
+
 # Each program that is started here takes a millisecond or two of the time of every start, so the shell does what it can by itself.
 ZOOKEEPER_PREFIX="${ZOOBINDIR%/*}"
 ZOOKEEPER_PREFIX="${ZOOKEEPER_PREFIX:-/}"
@@ -189,12 +195,33 @@ read_flags() {
   [ -z "$flag" ] || user_flags+=("$flag")
 }
 
+# Fills tool_flags with the default options of a short-lived JVM. They precede user_flags, so that the user's options take precedence. Java
+# refuses to start with two collectors, so none is selected if the user's options select one or may do so through a file.
+default_tool_flags() {
+  local flag variables
+  tool_flags=(-XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR)
+  read -r -d '' -a variables <<< "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" || true
+  for flag in "${user_flags[@]}" "${variables[@]}"; do
+    case "$flag" in
+      *-XX:?Use*GC* | *-XX:+AggressiveHeap* | @* | *-XX:Flags=* | *-XX:VMOptionsFile=*) return 0 ;;
+    esac
+  done
+  tool_flags+=(-XX:+UseSerialGC)
+}
+
 ZOOLIBDIR="${ZOOLIBDIR:-$ZOOKEEPER_PREFIX/lib}"
 ZOOPLUGINDIR="${ZOOPLUGINDIR:-$ZOOKEEPER_PREFIX/plugins}"
 ZOO_LOG4J_PROP="${ZOO_LOG4J_PROP:-INFO,CONSOLE,ROLLINGFILE}"
 ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-1000}"
 SERVER_JVMFLAGS="-Xmx${ZK_SERVER_HEAP}m ${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
+
+# The last line of the server's archive, which names the jars that it was built from. The JVM accepts an archive from a copy of the jars, but its
+# classes then keep their old location, and sealed packages fail to load.
+class_archive_trailer="archive of $ZOOLIBDIR and $ZOOPLUGINDIR"
+is_class_archive_from_here() {
+  tail -c 8192 "$ZOOKEEPER_PREFIX/classes.jsa" 2> /dev/null | LC_ALL=C grep -qaxF "$class_archive_trailer"
+}
 
 # Returns whether the server's class data sharing archive should be used. A JVM that rejects the archive does not fall back to the JDK's own,
 # so an archive is skipped if it is older than a jar, or if its header names another Java release.
@@ -204,9 +231,13 @@ use_class_archive() {
   for jar in "$ZOOLIBDIR"/*.jar; do
     [ ! "$jar" -nt "$archive" ] || return 1
   done
-  LC_ALL=C grep -qaF "VM ($JAVA_RELEASE" "$archive" 2> /dev/null
+  is_class_archive_from_here && LC_ALL=C grep -qaF "VM ($JAVA_RELEASE" "$archive" 2> /dev/null
 }
 
-# The server runs from its module path; CLASSPATH counts for logging alone, where zkServer.sh asks for it.
+# The server runs from its module path, and uses the caller's CLASSPATH only for logging. The new CLASSPATH is for scripts that source this file
+# and then run one of ZooKeeper's main classes. It is not exported, so that it does not reach the server.
 ZOO_LOGGING_CLASSPATH="${CLASSPATH:-}"
+ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#"$ZOOCFGDIR:$ZOOLIBDIR/*"}"
+ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#:}"
 unset CLASSPATH
+CLASSPATH="$ZOOCFGDIR:$ZOOLIBDIR/*${ZOO_LOGGING_CLASSPATH:+:$ZOO_LOGGING_CLASSPATH}"

@@ -336,7 +336,7 @@ start() {
   fi
 }
 
-# Makes an archive of classes in the background, at the lowest priority, when there is none or when Java or a jar is newer. Where the
+# Makes an archive of classes in the background, at the lowest priority, when there is none for this path or when Java or a jar is newer. Where the
 # distribution cannot be written to, and with ZOO_CLASS_ARCHIVE=none, starts stay as they are.
 shorten_later_starts() {
   local archive="$ZOOKEEPER_PREFIX/classes.jsa" java
@@ -344,7 +344,7 @@ shorten_later_starts() {
     return
   fi
   java="$(readlink -f "$JAVA" 2> /dev/null || echo "$JAVA")"
-  if [ ! -f "$archive" ] || [ -n "$(find "$java" "$ZOOLIBDIR" -cnewer "$archive" 2> /dev/null | head -n 1)" ]; then
+  if ! is_class_archive_from_here || [ -n "$(find "$java" "$ZOOLIBDIR" -cnewer "$archive" 2> /dev/null | head -n 1)" ]; then
     ZOOCFG="$(CDPATH= cd "$(dirname "$ZOOCFG")" && pwd)/${ZOOCFG##*/}" nohup nice -n 19 "$ZOOBINDIR/zkArchive.sh" --config "$ZOOCFGDIR" > /dev/null 2>&1 < /dev/null &
   fi
 }
@@ -440,12 +440,13 @@ find_client_port() {
 
 # Asks a four-letter word with the keys in CLIENT_JVMFLAGS, or with those of the server itself.
 ask_by_tls() {
-  local part classpath="" user_flags
+  local part classpath="" user_flags tool_flags
   for part in launchers shell client config model wire tls spi; do
     classpath="$classpath:$(echo "$ZOOLIBDIR/zookit-$part-"*.jar)"
   done
   read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
-  "$JAVA" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR "${user_flags[@]}" \
+  default_tool_flags
+  "$JAVA" -Xmx64m "${tool_flags[@]}" "${user_flags[@]}" \
     "-Dzookit.config=$ZOOCFG" -cp "${classpath#:}:$(echo "$ZOOLIBDIR/slf4j-api-"*.jar)" \
     org.apache.zookeeper.client.FourLetterWordMain "$address" "$port" "$1" true
 }

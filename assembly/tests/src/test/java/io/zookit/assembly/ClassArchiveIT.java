@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,12 @@ class ClassArchiveIT {
         }
         assertArchived(loadedByMember, "io.zookit.zab.ZabNode ");
 
+        // In a copy, the archived classes would keep their old location, and Logback's sealed packages would fail to
+        // load.
+        Distribution copy = kit.copyTo(directory.resolve("copy"));
+        Files.copy(archive, copy.directory().resolve("classes.jsa"), StandardCopyOption.REPLACE_EXISTING);
+        assertFalse(usesArchive(copy));
+
         // The JVM would reject an outdated archive and then run without the JDK's default archive too.
         assertTrue(usesArchive(kit));
         Path jar;
@@ -114,7 +121,10 @@ class ClassArchiveIT {
         Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
         assertTrue(usesArchive(kit));
         Files.delete(archive);
-        Files.writeString(archive, "OpenJDK 64-Bit Server VM (11.0.2+9)");
+        Files.writeString(
+                archive,
+                "OpenJDK 64-Bit Server VM (11.0.2+9)\narchive of %1$s/lib and %1$s/plugins\n"
+                        .formatted(kit.directory().toRealPath()));
         assertFalse(usesArchive(kit));
     }
 

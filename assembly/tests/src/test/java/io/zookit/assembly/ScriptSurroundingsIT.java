@@ -64,6 +64,34 @@ class ScriptSurroundingsIT {
     }
 
     @Test
+    void shellAcceptsTheUsersCollector() throws Exception {
+        List<String> command = List.of(
+                distribution.directory().resolve("bin/zkCli.sh").toString(),
+                "-server",
+                "127.0.0.1:" + Server.freePort(),
+                "history");
+        for (String variable : List.of("JVMFLAGS", "CLIENT_JVMFLAGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            String output = run(0, directory, Map.of(variable, "-XX:+UseG1GC -Xlog:gc"), command);
+            assertTrue(output.contains("Using G1"), output);
+        }
+        assertTrue(run(0, directory, Map.of("JVMFLAGS", "-Xlog:gc"), command).contains("Using Serial"));
+    }
+
+    /** Published health probes source the file and run one of ZooKeeper's main classes. */
+    @Test
+    void sourcedEnvironmentSetsTheClassPath() throws Exception {
+        String probe = ". bin/zkEnv.sh; \"$JAVA\" -cp \"$CLASSPATH\" org.apache.zookeeper.client.FourLetterWordMain";
+        for (Map<String, String> environment : List.of(Map.<String, String>of(), Map.of("ZOOBINDIR", "bin/"))) {
+            String output = run(0, distribution.directory(), environment, List.of("bash", "-c", probe));
+            assertTrue(output.startsWith("Usage: FourLetterWordMain"), output);
+        }
+        String wrapper = ". bin/zkEnv.sh; export CLASSPATH; bin/zkServer.sh print-cmd " + configure("dataDir=data");
+        String command =
+                run(0, distribution.directory(), Map.of("CLASSPATH", "/encoder.jar"), List.of("bash", "-c", wrapper));
+        assertTrue(command.contains("--class-path /encoder.jar "), command);
+    }
+
+    @Test
     void everyScriptWorksByALink() throws Exception {
         Path link = Files.createSymbolicLink(
                 directory.resolve("zkAssemble.sh"), distribution.directory().resolve("bin/zkAssemble.sh"));
