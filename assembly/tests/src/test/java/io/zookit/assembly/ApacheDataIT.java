@@ -75,7 +75,7 @@ class ApacheDataIT {
 
     @Test
     void snappySnapshotsAreReadByBothServers() throws Exception {
-        String snappy = "snapshot.compression.method=snappy";
+        String snappy = "snapshot.compression.method=SNAPPY";
         Map<String, String> written;
         try (ApacheServer apache = ApacheServer.start(directory, SNAP_COUNT, snappy)) {
             ZooKeeper client = connect(apache.connectString());

@@ -96,7 +96,9 @@ final class InteractiveLoop {
 
     private boolean confirm(String question) {
         try {
-            return reader.readLine(question + Shell.CONFIRM_PROMPT).strip().equalsIgnoreCase("y");
+            return reader.readLine(literal(question + Shell.CONFIRM_PROMPT))
+                    .strip()
+                    .equalsIgnoreCase("y");
         } catch (UserInterruptException | EndOfFileException no) {
             return false;
         }
@@ -120,10 +122,15 @@ final class InteractiveLoop {
         AttributedStyle style =
                 shell.settings().colour() ? AttributedStyle.DEFAULT.foreground(colour) : AttributedStyle.DEFAULT;
         Prompt prompt = shell.prompt();
-        return new AttributedStringBuilder()
+        return literal(new AttributedStringBuilder()
                 .append(prompt.before())
                 .styled(style, prompt.state())
                 .append(TerminalOutput.escape(prompt.after()))
-                .toAnsi(terminal);
+                .toAnsi(terminal));
+    }
+
+    /** Escapes the percent signs that JLine would read as format codes in a prompt. */
+    private static String literal(String prompt) {
+        return prompt.replace("%", "%%");
     }
 }

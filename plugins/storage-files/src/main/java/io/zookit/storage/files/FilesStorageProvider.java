@@ -8,6 +8,7 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
+import java.util.Locale;
 
 /** Provides the {@code files} storage plugin. */
 public final class FilesStorageProvider implements DiskStorageProvider {
@@ -73,7 +74,7 @@ public final class FilesStorageProvider implements DiskStorageProvider {
     }
 
     private static String packing(Settings settings) {
-        return switch (settings.text(COMPRESSION.name()).orElse("")) {
+        return switch (settings.text(COMPRESSION.name()).orElse("").toLowerCase(Locale.ROOT)) {
             case "none", "" -> "";
             case "gz" -> SnapshotFiles.GZIP;
             case "snappy" -> SnapshotFiles.SNAPPY;
