@@ -153,6 +153,18 @@ class KeeperOperationsTest {
     }
 
     @Test
+    void createIfNotExistsNeedsNoPermissionForAnExistingZnode() {
+        start();
+        int readOnly = 1;
+        assertEquals(
+                0,
+                client.call(OpCode.SET_ACL.code(), "/", 1, readOnly, "world", "anyone", -1)
+                        .error());
+        assertEquals(hex("/a"), body(502, create("/a")));
+        assertEquals(-102, client.call(502, create("/new")).error());
+    }
+
+    @Test
     void aPartOfAMultiSeesTheEarlierOnes() {
         start();
         Stat twoChildren = new Stat(-1, -1, -1, -1, -1, 2, -1, -1, -1, 2, -1);

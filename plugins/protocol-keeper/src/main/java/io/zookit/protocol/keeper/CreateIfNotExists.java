@@ -38,6 +38,10 @@ record CreateIfNotExists(
         if (parent == null) {
             return ErrorCode.NO_NODE;
         }
+        if (!mode.isSequential() && tree.find(path) != null) {
+            // ClickHouse sends this operation for every ancestor of its path, also those that it may not create.
+            return ErrorCode.OK;
+        }
         if (!parent.allows(Permissions.CREATE)) {
             return ErrorCode.NO_AUTH;
         }
@@ -47,7 +51,7 @@ record CreateIfNotExists(
         if (mode.isSequential()) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        return tree.find(path) == null ? tree.create(path, data, acl, mode) : ErrorCode.OK;
+        return tree.create(path, data, acl, mode);
     }
 
     @Override

@@ -82,6 +82,8 @@ record WriteModel(ModelTree tree, Id identity, TxnHeader header) {
         Node parent = tree.find(ZnodePath.parent(request.path()));
         if (parent == null) {
             return failure(NO_NODE);
+        } else if (!request.sequential() && tree.find(request.path()) != null) {
+            return UNCHANGED;
         } else if (!parent.allows(identity, Permissions.CREATE)) {
             return failure(NO_AUTH);
         } else if (parent.isEphemeral()) {
@@ -89,7 +91,7 @@ record WriteModel(ModelTree tree, Id identity, TxnHeader header) {
         } else if (request.sequential()) {
             return failure(BAD_ARGUMENTS);
         }
-        return tree.find(request.path()) == null ? create(request) : UNCHANGED;
+        return create(request);
     }
 
     private Result setData(SetData request) {
