@@ -1,7 +1,9 @@
 package io.zookit.assembly;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,27 @@ class SaslMembersIT {
                     .with("quorum.auth.kerberos.servicePrincipal=zkquorum/_HOST")
                     .started("-Djava.security.auth.login.config=" + file, "-Djava.security.krb5.conf=" + realms)) {
                 assertBothKindsLeadAndFollow(ensemble);
+            }
+        }
+    }
+
+    @Test
+    void principalsMayUseTheCanonicalNamesOfTheMembers() throws Exception {
+        try (Kerberos kerberos = new Kerberos(SaslClientsIT.REALM, directory.resolve("kdc"))) {
+            Path realms = kerberos.configuration(directory.resolve("krb5.conf"));
+            String login = kerberos.loginLine(
+                    "zkquorum/" + InetAddress.getByName("127.0.0.1").getCanonicalHostName());
+            Path file = Files.writeString(
+                    directory.resolve("jaas.conf"),
+                    "QuorumServer {\n" + login + "};\nQuorumLearner {\n" + login + "};\n");
+            try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)
+                    .at("127.0.0.1")
+                    .with(BOTH_WAYS)
+                    .with("quorum.auth.kerberos.servicePrincipal=zkquorum/_HOST")
+                    .with("kerberos.canonicalizeHostNames=true")
+                    .started("-Djava.security.auth.login.config=" + file, "-Djava.security.krb5.conf=" + realms)) {
+                ensemble.startAll();
+                assertTrue(ensemble.member(1).serves() && ensemble.member(2).serves(), ensemble::text);
             }
         }
     }

@@ -123,6 +123,12 @@ final class SecurityKeys {
             bare("java.security.auth.login.config", PATH, "", "The JAAS file. Setting it enables SASL for clients.")
                     .ofPlugin(),
             prefixed(
+                            "kerberos.canonicalizeHostNames",
+                            SWITCH,
+                            false,
+                            "Uses the canonical DNS names of the members' hosts in their Kerberos principals.")
+                    .ofPlugin(),
+            prefixed(
                             "kerberos.removeHostFromPrincipal",
                             SWITCH,
                             false,

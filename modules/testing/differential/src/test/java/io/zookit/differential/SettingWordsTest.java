@@ -72,6 +72,7 @@ class SettingWordsTest {
             "cnxTimeout",
             "db.autocreate",
             "electionPortBindRetry",
+            "kerberos.canonicalizeHostNames",
             "kerberos.minReLoginTimeMs",
             "kerberos.removeHostFromPrincipal",
             "kerberos.removeRealmFromPrincipal",

@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.sasl.HostNames;
 import io.zookit.sasl.LoginSection;
 import io.zookit.sasl.SaslAcceptor;
 import io.zookit.sasl.SaslExchange;
@@ -111,7 +112,7 @@ final class PeerSasl {
         if (!settings.proves()) {
             return;
         }
-        SaslInitiator.Proof proof = initiator.begin(settings.principal(), host);
+        SaslInitiator.Proof proof = initiator.begin(settings.principal(), principalHost(host));
         send(stream, GOES_ON, proof.begins() ? proof.step(NOTHING) : NOTHING);
         for (int round = 0; round <= ROUNDS_MAX; round++) {
             QuorumAuthPacket answer = receive(stream);
@@ -185,9 +186,15 @@ final class PeerSasl {
      * Returns whether the host component of a Kerberos principal belongs to an ensemble member. Returns false for a
      * principal without a host, which cannot be a server.
      */
-    private static boolean isMember(String principal, Collection<String> hosts) {
+    private boolean isMember(String principal, Collection<String> hosts) {
         String[] parts = principal.split("[/@]", -1);
-        return parts.length == 3 && hosts.stream().anyMatch(host -> host.equalsIgnoreCase(parts[1]));
+        return parts.length == 3
+                && hosts.stream().anyMatch(host -> principalHost(host).equalsIgnoreCase(parts[1]));
+    }
+
+    /** Returns the name under which the host of a server line appears in a Kerberos principal. */
+    private String principalHost(String host) {
+        return settings.canonicalHosts() ? HostNames.canonical(host) : host;
     }
 
     private static byte[] tokenOf(QuorumAuthPacket packet) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param learnerSection the JAAS section for outgoing connections
  * @param serverSection the JAAS section for incoming connections
  * @param principal the peer's Kerberos principal without its realm; {@code _HOST} is replaced by the peer's host
+ * @param canonicalHosts whether principals contain the canonical names of the hosts in the server lines
  * @param leastPauseMillis the minimum interval between Kerberos logins
  * @param fipsMode whether DIGEST-MD5 is refused
  */
@@ -24,6 +25,7 @@ record SaslSettings(
         String learnerSection,
         String serverSection,
         String principal,
+        boolean canonicalHosts,
         long leastPauseMillis,
         boolean fipsMode) {
     private static final Setting ENABLED = new Setting(
@@ -61,6 +63,11 @@ record SaslSettings(
             "zkquorum/localhost",
             "The Kerberos principal of the other members. _HOST is replaced by the host in the server line.",
             List.of("quorum.auth.kerberos.servicePrincipal"));
+    private static final Setting CANONICAL_HOSTS = new Setting(
+            "saslCanonicalHosts",
+            "false",
+            "Uses the canonical DNS names of the members' hosts in their Kerberos principals.",
+            List.of("kerberos.canonicalizeHostNames"));
     private static final Setting PAUSE = new Setting(
             "minReLoginTimeMs",
             "60000",
@@ -73,7 +80,7 @@ record SaslSettings(
             List.of("fips-mode"));
 
     static List<Setting> all() {
-        return List.of(ENABLED, PROVES, DEMANDS, FILE, LEARNER, SERVER, PRINCIPAL, PAUSE, FIPS_MODE);
+        return List.of(ENABLED, PROVES, DEMANDS, FILE, LEARNER, SERVER, PRINCIPAL, CANONICAL_HOSTS, PAUSE, FIPS_MODE);
     }
 
     /** Reads the settings. Returns empty if SASL is disabled. */
@@ -99,6 +106,7 @@ record SaslSettings(
                 text(settings, LEARNER),
                 text(settings, SERVER),
                 text(settings, PRINCIPAL),
+                settings.flag(CANONICAL_HOSTS.name()),
                 settings.number(PAUSE.name(), 0, Long.MAX_VALUE),
                 settings.flag(FIPS_MODE.name())));
     }

@@ -1,5 +1,6 @@
 package io.zookit.client.security;
 
+import io.zookit.sasl.HostNames;
 import io.zookit.sasl.LoginSection;
 import io.zookit.sasl.SaslFailure;
 import io.zookit.sasl.SaslInitiator;
@@ -71,9 +72,7 @@ final class SaslLogins implements Logins {
         if (properties
                 .getOrDefault("zookeeper.sasl.client.canonicalize.hostname", "true")
                 .equals("true")) {
-            // If the reverse lookup fails, this returns the address itself.
-            String canonical = address.getCanonicalHostName();
-            name = canonical.equals(address.getHostAddress()) ? host : canonical;
+            name = HostNames.canonical(address, host);
         }
         return properties.getOrDefault("zookeeper.sasl.client.username", "zookeeper") + "/" + name;
     }
