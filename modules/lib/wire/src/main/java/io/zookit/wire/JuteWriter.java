@@ -351,11 +351,15 @@ public final class JuteWriter {
         writeLong(stat.pzxid());
     }
 
+    // Kept short, so that the JIT compiler always inlines it.
     private void reserve(int count) {
-        int needed = Math.addExact(size, count);
-        if (needed > bytes.length) {
-            int doubled = (int) Math.min(Integer.MAX_VALUE - 8L, 2L * bytes.length);
-            bytes = Arrays.copyOf(bytes, Math.max(needed, doubled));
+        if (count > bytes.length - size) {
+            grow(count);
         }
+    }
+
+    private void grow(int count) {
+        int doubled = (int) Math.min(Integer.MAX_VALUE - 8L, 2L * bytes.length);
+        bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), doubled));
     }
 }
