@@ -9,6 +9,7 @@ module io.zookit.http {
     requires io.netty.transport;
     requires io.zookit.tls;
     requires io.zookit.wire;
+    requires jdk.management;
     requires org.slf4j;
     requires static org.jspecify;
 

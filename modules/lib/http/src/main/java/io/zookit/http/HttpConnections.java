@@ -1,5 +1,6 @@
 package io.zookit.http;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelFuture;
@@ -10,6 +11,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.util.concurrent.Future;
+import java.lang.management.ManagementFactory;
 import java.nio.channels.SocketChannel;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,11 +24,17 @@ import org.jspecify.annotations.Nullable;
  * Runs the connections of one port on one Netty event loop, and enforces the connection limit and the timeouts.
  *
  * <p>At the limit, new clients wait in the listen backlog while the oldest idle connection is evicted. Running and
- * queued requests never fill all connection slots (see {@link HandlerPools}), so health probes can connect even when
- * other clients are idle or slow.
+ * queued requests never fill {@link #CONNECTIONS_MAX} slots (see {@link HandlerPools}), so health probes can connect
+ * even when other clients are idle or slow. A process with few file descriptors has fewer slots.
  */
 final class HttpConnections {
     static final int CONNECTIONS_MAX = 512;
+
+    /**
+     * A port uses at most the process's file descriptor limit divided by this number. The server keeps about a quarter
+     * of the descriptors from its clients, and its files and quorum links need those that two ports leave.
+     */
+    private static final int DESCRIPTORS_DIVISOR = 16;
 
     private static final long SWEEP_MILLIS = 250;
     private static final long EVICTION_RETRY_MILLIS = 50;
@@ -34,7 +42,7 @@ final class HttpConnections {
     private final HttpPort.Options options;
     private final EventLoop loop;
     private final HandlerPools pools;
-    private final Semaphore slots = new Semaphore(CONNECTIONS_MAX);
+    private final Semaphore slots = new Semaphore(connectionsMax(descriptorsMax()));
     /** Heap buffers need no pool, and leave no native memory behind in a process that embeds the server. */
     private final ByteBufAllocator allocator = new UnpooledByteBufAllocator(false);
 
@@ -46,6 +54,19 @@ final class HttpConnections {
         this.options = options;
         this.loop = new SingleThreadIoEventLoop(null, options.threads(), NioIoHandler.newFactory());
         this.pools = new HandlerPools(options.isBulk(), options.threads());
+    }
+
+    /** Returns the connection limit of a port. The descriptor limit is 0 or less if it is unknown. */
+    static int connectionsMax(long descriptorsMax) {
+        return descriptorsMax <= 0
+                ? CONNECTIONS_MAX
+                : (int) Math.max(1, Math.min(CONNECTIONS_MAX, descriptorsMax / DESCRIPTORS_DIVISOR));
+    }
+
+    static long descriptorsMax() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : 0;
     }
 
     /** Takes ownership of an accepted socket. Blocks while the port is at its connection limit. */

@@ -211,13 +211,20 @@ class HttpPortTest {
         Socket oldest = connect(1, "").get(0);
         assertAlive();
         advance(HttpExchange.EVICTION_GRACE_MILLIS);
-        List<Socket> younger = connect(HttpConnections.CONNECTIONS_MAX - 2, "");
+        List<Socket> younger = connect(HttpConnections.connectionsMax(HttpConnections.descriptorsMax()) - 2, "");
         assertAlive();
         assertEquals(503, status(receive(oldest)));
         send(younger.get(0), get("/"));
         assertEquals(200, status(receive(younger.get(0))));
         release.countDown();
         assertEquals(200, status(receive(running)));
+    }
+
+    @Test
+    void aLowDescriptorLimitLowersTheConnectionLimit() {
+        assertEquals(64, HttpConnections.connectionsMax(1_024));
+        assertEquals(512, HttpConnections.connectionsMax(1 << 20));
+        assertEquals(512, HttpConnections.connectionsMax(-1));
     }
 
     @Test
