@@ -28,7 +28,8 @@ public final class ChildListCache {
     private static final int ENTRY_BYTES = 256;
 
     private final int listsMax;
-    private final long bytesMax;
+    private final long configuredBytesMax;
+    private long bytesMax;
 
     /** The entries, from the least recently used to the most recently used. */
     private final Map<ChildTable, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
@@ -46,7 +47,16 @@ public final class ChildListCache {
      */
     public ChildListCache(int listsMax, long bytesMax) {
         this.listsMax = listsMax;
+        this.configuredBytesMax = bytesMax;
         this.bytesMax = bytesMax;
+    }
+
+    /** Sets the heap that is currently available to the cache, and evicts what does not fit. The initial maximum still applies. */
+    public void availableBytes(long available) {
+        bytesMax = Math.min(configuredBytesMax, available);
+        if (bytes > bytesMax) {
+            evict();
+        }
     }
 
     /**
@@ -141,6 +151,10 @@ public final class ChildListCache {
         }
         entries.put(table, entry);
         bytes += entry.heapBytes();
+        evict();
+    }
+
+    private void evict() {
         Iterator<Entry> oldestFirst = entries.values().iterator();
         while (entries.size() > listsMax || bytes > bytesMax) {
             bytes -= oldestFirst.next().heapBytes();

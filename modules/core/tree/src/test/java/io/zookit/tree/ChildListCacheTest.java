@@ -36,6 +36,24 @@ class ChildListCacheTest extends DataTreeFixture {
         return names;
     }
 
+    @Test
+    void theCacheShrinksAndGrowsWithTheAvailableMemory() {
+        ChildListCache cache = new ChildListCache(400, 1 << 20);
+        createDirectory("/old", 100);
+        createDirectory("/new", 100);
+        byte[] older = cache.names(tree.find("/old"));
+        byte[] newer = cache.names(tree.find("/new"));
+        long both = cache.bytes();
+
+        cache.availableBytes(both - 1);
+        assertEquals(both / 2, cache.bytes());
+        assertSame(newer, cache.names(tree.find("/new")));
+
+        cache.availableBytes(Long.MAX_VALUE);
+        assertNotSame(older, cache.names(tree.find("/old")));
+        assertEquals(both, cache.bytes());
+    }
+
     /** The directories grow and shrink, so pages are split and merged, and lists enter and leave the cache. */
     @ParameterizedTest
     @CsvSource({"400, 100000000", "1, 100000000", "400, 20000", "0, 100000000"})

@@ -128,6 +128,11 @@ public final class MemoryAccount {
         return freeBytes / 4;
     }
 
+    /** Returns the heap that cached responses may take. */
+    public long cacheBytesMax() {
+        return freeBytes / 16;
+    }
+
     // ---- connections
 
     /**

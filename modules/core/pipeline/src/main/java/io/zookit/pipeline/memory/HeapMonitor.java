@@ -77,6 +77,7 @@ public final class HeapMonitor implements TimedTask {
         long used = usedBytes();
         memory.update(used, state.watches().bytes());
         snapshotBytesMax.accept(memory.snapshotBytesMax());
+        state.childLists().availableBytes(memory.cacheBytesMax());
         long headroom = headroomBytes();
         if (headroom != Long.MAX_VALUE) {
             warn(used, Math.max(0, used + headroom), nowMillis);
