@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.APIErrorException;
+import org.apache.zookeeper.KeeperException.MarshallingErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -125,6 +126,40 @@ class FullHeapIT {
             }
             assertTrue(small.lives(), small::text);
         }
+    }
+
+    @Test
+    void aListingThatDoesNotFitIsRefusedForClientsAndInTheConsole() throws Exception {
+        int adminPort = Server.freePort();
+        try (Server server = Server.start(
+                        Distribution.built(),
+                        directory,
+                        Map.of("SERVER_JVMFLAGS", "-Xmx128m"),
+                        "forceSync=no",
+                        "admin.enableServer=true",
+                        "admin.serverPort=" + adminPort);
+                Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
+            ZooKeeper zk = client.zk();
+            String prefix = "/list/" + "n".repeat(50_000);
+            create(zk, "/list", 0, CreateMode.PERSISTENT);
+            for (int i = 0; i < 300; i++) {
+                create(zk, prefix + i, 0, CreateMode.PERSISTENT);
+            }
+            assertConsoleRefuses(adminPort, "the console's limit");
+
+            for (int i = 300; i < 900; i++) {
+                create(zk, prefix + i, 0, CreateMode.PERSISTENT);
+            }
+            assertThrows(MarshallingErrorException.class, () -> zk.getChildren("/list", false));
+            assertConsoleRefuses(adminPort, "too large for the server");
+            assertEquals(900, zk.exists("/list", false).getNumChildren());
+        }
+    }
+
+    private static void assertConsoleRefuses(int adminPort, String reason) {
+        HttpPage page = HttpPage.get(adminPort, "/console/api/children?path=/list");
+        assertEquals(413, page.status(), page::body);
+        assertTrue(page.body().contains(reason), page::body);
     }
 
     @Test

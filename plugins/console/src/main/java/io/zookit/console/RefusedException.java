@@ -41,6 +41,8 @@ final class RefusedException extends RuntimeException {
             case INVALID_ACL ->
                 new RefusedException(BAD_REQUEST, "the ACL for " + path + " is invalid; check its schemes and ids");
             case QUOTA_EXCEEDED -> new RefusedException(CONFLICT, "a quota prevents writing " + path);
+            case MARSHALLING_ERROR ->
+                new RefusedException(TOO_LARGE, "the request or response for " + path + " is too large for the server");
             case API_ERROR ->
                 new RefusedException(UNAVAILABLE, "the data limit or low disk space prevents writing " + path);
             default -> new RefusedException(UNAVAILABLE, "the server returned " + error + " for " + path);
