@@ -51,6 +51,26 @@ class CleanupIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"mapdb, mapdb-1", "files, version-2"})
+    void reclaimLeavesOneNewSnapshotAndLosesNothing(String storage, String folder) throws Exception {
+        Path data = directory.resolve("data").resolve(folder);
+        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage);
+                Client client = Client.connect(server)) {
+            create(client, 0);
+            ToolRun.tool(directory, Map.of(), "purge", storage + ":data", "--reclaim")
+                    .expect(0, "left: snapshots [0x2]");
+            assertEquals(1, snapshots(data));
+            create(client, 1);
+            server.process().kill();
+        }
+        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage);
+                Client client = Client.connect(server)) {
+            assertNotNull(client.zk().exists("/0", false));
+            assertNotNull(client.zk().exists("/1", false));
+        }
+    }
+
     private static void create(Client client, int number) throws Exception {
         client.zk().create("/" + number, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }

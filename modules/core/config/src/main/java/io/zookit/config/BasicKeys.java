@@ -74,8 +74,22 @@ final class BasicKeys {
                     "autopurge.purgeInterval",
                     ValueForm.HOURS,
                     0,
-                    "Any positive value enables purging of old snapshots and logs, which runs after each"
-                            + " snapshot; 0 disables it. The suffixes ms, s, m, h and d are accepted."),
+                    "Any positive value enables purging of old snapshots and logs, which runs continuously; 0 disables"
+                            + " it. The suffixes ms, s, m, h and d are accepted."),
+            prefixed(
+                    "history.retentionHours",
+                    number(0, Integer.MAX_VALUE, "hours"),
+                    24,
+                    "How far back purging keeps the history, within history.maxBytes; 0 keeps only what"
+                            + " autopurge.snapRetainCount requires. If it is not set, a longer autopurge.purgeInterval"
+                            + " applies."),
+            prefixed(
+                    "history.maxBytes",
+                    ValueForm.BYTES,
+                    -1,
+                    "The disk space that purging leaves to the history, beyond what autopurge.snapRetainCount"
+                            + " requires; -1 means a quarter of the spare space, up to 4 GiB. Low disk space takes"
+                            + " precedence."),
             bare(
                     "jute.maxbuffer",
                     number(1, Integer.MAX_VALUE, "bytes"),

@@ -49,6 +49,7 @@ public final class Statistics {
     private final Summary childrenWatches = new Summary();
 
     private volatile SnapshotAt lastSnapshot = new SnapshotAt(0, -1);
+    private volatile long historyStartMillis = -1;
     private long received;
     private long sent;
     private long lastResponseBytes;
@@ -257,6 +258,16 @@ public final class Statistics {
     /** Returns the number of failed snapshots since startup. Thread-safe. */
     public AtomicLong snapshotFailures() {
         return snapshotFailures;
+    }
+
+    /** Returns the time of the oldest state in the history, in milliseconds since 1970, or -1 if it is unknown. */
+    public long historyStartMillis() {
+        return historyStartMillis;
+    }
+
+    /** Sets {@link #historyStartMillis()}. Thread-safe. */
+    public void historyStartMillis(long millis) {
+        historyStartMillis = millis;
     }
 
     /** Returns the time taken to restore the tree from a snapshot. Updated by the thread that requests the restore. */

@@ -210,10 +210,16 @@ public final class Pipeline implements AutoCloseable {
      */
     public void start(ClientAddresses addresses) {
         logReader.start();
+        snapshots.start();
         timer.start();
         parts.consensus().start(replica, recoveredZxid);
         clients.start(addresses, accept);
         tasks.addAndSchedule(this::publishClientAddresses);
+    }
+
+    /** See {@link Administration#takeSnapshotToReclaim}. */
+    public long takeSnapshotToReclaim() {
+        return administration.takeSnapshotToReclaim();
     }
 
     /** Sets the reloader that authorized clients can invoke. */

@@ -320,7 +320,7 @@ final class StagesBuilder {
                 ensemble == null ? () -> {} : ensemble::snapshotTaken,
                 parts.workers(),
                 parts.random(),
-                new SnapshotOptions(options.snapshots(), options.snapshotsRetained(), options.digest()));
+                new SnapshotOptions(options.snapshots(), options.retention(), options.digest()));
         heap = new HeapMonitor(limits.sizes().heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
         live = new LiveSettings(grants, accept.connections(), replies);
         live.onReload(this::reload);

@@ -202,7 +202,7 @@ public final class PipelineFixture {
                 some.connectionsPerAddressMax(),
                 some.connectionsMax(),
                 some.snapshots(),
-                some.snapshotsRetained(),
+                some.retention(),
                 some.changesBytesMax(),
                 some.skipAcl(),
                 some.extendedTypes(),

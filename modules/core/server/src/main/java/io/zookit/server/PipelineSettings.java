@@ -19,9 +19,11 @@ import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.pipeline.snapshot.RetentionPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,7 +67,6 @@ final class PipelineSettings {
     /** @param machine the process and host information that four-letter commands report */
     static PipelineOptions of(Config config, Machine machine) {
         int requests = powerOfTwo(requestsInFlight(config));
-        boolean purges = config.autopurgePurgeIntervalHours() > 0;
         return new PipelineOptions(
                 requests,
                 Math.max(REQUESTS_MIN, 2 * requests),
@@ -79,7 +80,7 @@ final class PipelineSettings {
                 config.maxClientCnxns(),
                 config.maxCnxns(),
                 snapshots(config),
-                purges ? config.autopurgeSnapRetainCount() : 0,
+                retention(config),
                 Runtime.getRuntime().maxMemory() / CHANGES_HEAP_SHARE,
                 config.skipAcl(),
                 config.extendedTypesEnabled(),
@@ -119,6 +120,20 @@ final class PipelineSettings {
                 ? SnapshotPolicy.byTransactions(config.snapCount())
                 : SnapshotPolicy.byGrowth(config.snapCount());
         return policy.withLogLimit(config.number("snapSizeLimitInKb") * 1024);
+    }
+
+    /** By default, the history lasts at least as long as Apache ZooKeeper would wait between two purges. */
+    private static RetentionPolicy retention(Config config) {
+        int interval = config.autopurgePurgeIntervalHours();
+        if (interval <= 0) {
+            return RetentionPolicy.KEEP_ALL;
+        }
+        long hours = config.number("history.retentionHours");
+        return new RetentionPolicy(
+                config.autopurgeSnapRetainCount(),
+                TimeUnit.HOURS.toMillis(
+                        config.entry("history.retentionHours").isPresent() ? hours : Math.max(hours, interval)),
+                config.number("history.maxBytes"));
     }
 
     private static ReaperPolicy sweep(Config config) {

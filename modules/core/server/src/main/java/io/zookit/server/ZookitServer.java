@@ -5,6 +5,7 @@ import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
+import io.zookit.kernel.SnapshotRequestFile;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.Surroundings;
@@ -162,6 +163,9 @@ public final class ZookitServer implements AutoCloseable {
         secureClientAddress = pipeline::secureClientAddress;
         LOG.info("recovered {}", pipeline.recoveryText());
         running.push(stalls::stop);
+        SnapshotRequestWatcher snapshotRequests =
+                new SnapshotRequestWatcher(new SnapshotRequestFile(config.dataDir()), pipeline::takeSnapshotToReclaim);
+        running.push(snapshotRequests::stop);
         running.push(pipeline::close);
         running.push(transport::close);
         running.push(pipeline::leaveEnsemble);
@@ -175,6 +179,7 @@ public final class ZookitServer implements AutoCloseable {
                 plugins::holding,
                 plugins::progress,
                 new NamedThreads(name, "standstill-watch"));
+        snapshotRequests.start(workers);
         storage.archive()
                 .map(archive -> new ServerHistory(watched, archive, config.dataDir(), surroundings.clock()))
                 .ifPresent(watched::setHistory);

@@ -39,6 +39,14 @@ public interface DiskCalls {
      */
     DiskFile open(Path file, Access access) throws IOException;
 
+    /** Creates a file like {@link Access#CREATE} that only its owner can read, if the file system has permissions. */
+    default DiskFile createPrivate(Path file) throws IOException {
+        return open(file, Access.CREATE);
+    }
+
+    /** Removes all permissions on a file except those of its owner, if the file system has permissions. */
+    default void makePrivate(Path file) throws IOException {}
+
     /** Atomically renames a file within its directory, replacing any existing file of the new name. */
     void rename(Path from, Path to) throws IOException;
 

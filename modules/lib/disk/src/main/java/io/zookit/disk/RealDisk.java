@@ -10,6 +10,8 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class RealDisk implements DiskCalls {
     private static final Logger LOGGER = LoggerFactory.getLogger(RealDisk.class);
+    private static final Set<PosixFilePermission> OWNER_ONLY =
+            Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
     private final boolean pastTheCache;
     private final SharingRetry retry =
@@ -58,6 +62,26 @@ public final class RealDisk implements DiskCalls {
             options.add(ExtendedOpenOption.DIRECT);
         }
         return new ChannelFile(FileChannel.open(file, options));
+    }
+
+    @Override
+    public DiskFile createPrivate(Path file) throws IOException {
+        if (!isPosix(file)) {
+            return open(file, Access.CREATE);
+        }
+        // The permissions apply only to a new file, and another user may have an existing one open.
+        Files.deleteIfExists(file);
+        return new ChannelFile(FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
+                PosixFilePermissions.asFileAttribute(OWNER_ONLY)));
+    }
+
+    @Override
+    public void makePrivate(Path file) throws IOException {
+        if (isPosix(file) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(file))) {
+            Files.setPosixFilePermissions(file, OWNER_ONLY);
+        }
     }
 
     /**

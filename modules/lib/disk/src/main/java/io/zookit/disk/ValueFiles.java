@@ -14,13 +14,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores small named values, such as epochs, each in its own file. A file consists of a header line with the name, the
  * length and a CRC32C checksum, followed by the bytes. A write creates a temporary file, forces it, renames it and then
- * forces the directory.
+ * forces the directory. Only the owner can read the file of a value whose name ends with {@code Secret}.
  */
 public final class ValueFiles implements ValueStore {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ValueFiles.class);
     private static final String PREFIX = "value.";
     private static final String MAGIC = "zookit-value-1";
     private static final int VALUE_BYTES_MAX = 64 * 1024;
@@ -59,6 +62,9 @@ public final class ValueFiles implements ValueStore {
         } catch (IOException e) {
             throw DiskFailure.of("read", path, e);
         }
+        if (isSecret(name)) {
+            protect(path);
+        }
         if (plain.contains(name)) {
             return content;
         }
@@ -84,7 +90,8 @@ public final class ValueFiles implements ValueStore {
         ByteBuffer content = ByteBuffer.allocate(header.length + value.length);
         content.put(header).put(value).flip();
         try {
-            try (DiskFile file = disk.open(unfinished, DiskCalls.Access.CREATE)) {
+            try (DiskFile file =
+                    isSecret(name) ? disk.createPrivate(unfinished) : disk.open(unfinished, DiskCalls.Access.CREATE)) {
                 file.write(content, 0);
                 file.force();
             }
@@ -92,6 +99,19 @@ public final class ValueFiles implements ValueStore {
             disk.forceDirectory(directory);
         } catch (IOException e) {
             throw DiskFailure.of("write", path, e);
+        }
+    }
+
+    private static boolean isSecret(String name) {
+        return name.endsWith("Secret");
+    }
+
+    /** Restricts a secret that an earlier release, or a copy of the directory, left readable by others. */
+    private void protect(Path path) {
+        try {
+            disk.makePrivate(path);
+        } catch (IOException e) {
+            LOGGER.warn("Cannot restrict {} to its owner: {}. Run chmod 600 on the file", path, e.toString());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
-import io.zookit.spi.storage.Storage;
 import io.zookit.zab.Unsynced;
 import io.zookit.zab.ZabNode;
 import java.util.ArrayDeque;
@@ -17,7 +16,6 @@ import java.util.function.LongConsumer;
  */
 final class StorageBridge {
     private final EnsembleReplica replica;
-    private final Storage storage;
     private final StoredHistory history;
     private final ValueWriter values;
     private final Executor loop;
@@ -41,7 +39,6 @@ final class StorageBridge {
      */
     StorageBridge(EnsembleReplica replica, StoredHistory history, Executor loop, Consumer<Consumer<ZabNode>> toNode) {
         this.replica = replica;
-        this.storage = replica.storage();
         this.history = history;
         this.values = new ValueWriter(work -> replica.inBackground(guarded(work)));
         this.loop = loop;
@@ -155,7 +152,7 @@ final class StorageBridge {
      */
     void install(long zxid, boolean hasWrites) {
         loop.execute(() -> onLogThread(() -> {
-            storage.log().truncateAfter(0);
+            history.retireLog(zxid);
             loop.execute(() -> {
                 afterReload = node -> node.snapshotInstalled(zxid, hasWrites);
                 replica.reload();

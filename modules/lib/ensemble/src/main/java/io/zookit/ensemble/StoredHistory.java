@@ -251,8 +251,29 @@ public final class StoredHistory {
     public void finishInstallation() {
         long last = storage.log().lastZxid();
         if (last != 0 && last < newestSnapshot() && isSound(newestSnapshot())) {
-            storage.log().truncateAfter(0);
+            retireLog(newestSnapshot());
         }
+    }
+
+    /**
+     * Durably empties the log, which a leader's snapshot has replaced. The storage may keep the records that are known
+     * to be committed, for history queries.
+     */
+    void retireLog(long snapshotZxid) {
+        long epoch = Zxid.epoch(storage.log().lastZxid());
+        // A leader proposes transactions only after the history that it inherited is committed.
+        long committed = Zxid.of(epoch, 0);
+        byte[] floor = storage.values().get(COMMITTED);
+        if (floor != null) {
+            committed = Math.max(committed, committed(floor)[0]);
+        }
+        for (long snapshot : storage.snapshots().zxids()) {
+            // A snapshot of a later epoch does not show which proposals of this epoch the next leader kept.
+            if (Zxid.epoch(snapshot) == epoch) {
+                committed = Math.max(committed, snapshot);
+            }
+        }
+        storage.log().retire(Math.min(committed, snapshotZxid), snapshotZxid);
     }
 
     /**

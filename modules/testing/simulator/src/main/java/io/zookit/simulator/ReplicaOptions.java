@@ -5,6 +5,7 @@ import io.zookit.monitoring.ServerDescription;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
+import io.zookit.pipeline.snapshot.RetentionPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
 import java.util.Set;
@@ -45,7 +46,7 @@ final class ReplicaOptions {
                 0,
                 0,
                 SnapshotPolicy.byTransactions(options.snapshotTransactions()),
-                SNAPSHOTS_RETAINED,
+                RetentionPolicy.ofCount(SNAPSHOTS_RETAINED),
                 CHANGES_BYTES_MAX,
                 false,
                 true,

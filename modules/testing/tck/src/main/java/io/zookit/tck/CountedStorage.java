@@ -8,6 +8,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
@@ -54,6 +55,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
     @Override
     public Optional<StorageArchive> archive() {
         return given.archive();
+    }
+
+    @Override
+    public Optional<StorageInventory> inventory() {
+        return given.inventory();
     }
 
     @Override
@@ -113,6 +119,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
             @Override
             public void truncateAfter(long zxid) {
                 counted(true, () -> log.truncateAfter(zxid));
+            }
+
+            @Override
+            public void retire(long committedZxid, long snapshotZxid) {
+                counted(true, () -> log.retire(committedZxid, snapshotZxid));
             }
 
             @Override

@@ -11,7 +11,9 @@ import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,6 +43,9 @@ public abstract class PurgeContract {
 
     private static final int POWER_CUTS = 4;
     private static final int CRASHES = 20;
+    private static final int CALLS_MAX = 1_000;
+    private static final long COMMITTED = 35;
+    private static final long INSTALLED = 100;
 
     /** Constructor for subclasses. */
     protected PurgeContract() {}
@@ -103,16 +109,20 @@ public abstract class PurgeContract {
 
     /** Writes one log file and one snapshot for every ten transactions. */
     private static void write(Storage storage) {
-        PersistedStat stat = new PersistedStat(1, 1, 1, 1, 0, 0, 0, 0, 1);
         for (int zxid = 1; zxid <= LAST; zxid++) {
             append(storage, zxid);
             if (zxid % STEP == 0) {
-                try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
-                    writer.node("/", ByteBuffer.wrap(contentAt(zxid)), Acl.OPEN_UNSAFE, stat);
-                    writer.end(null);
-                }
+                writeSnapshot(storage, zxid);
                 storage.log().roll();
             }
+        }
+    }
+
+    private static void writeSnapshot(Storage storage, long zxid) {
+        PersistedStat stat = new PersistedStat(1, 1, 1, 1, 0, 0, 0, 0, 1);
+        try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
+            writer.node("/", ByteBuffer.wrap(contentAt(zxid)), Acl.OPEN_UNSAFE, stat);
+            writer.end(null);
         }
     }
 
@@ -147,6 +157,104 @@ public abstract class PurgeContract {
         try (Storage again = openOn(disk)) {
             assertEquals(LAST + 1, again.log().lastZxid());
             assertEquals(21, read(again, 30).size());
+        }
+    }
+
+    /** Logs up to {@link #LAST}, and stores the snapshot that a leader has sent. */
+    private Storage beforeRetirement(SimulatedDisk disk) {
+        Storage storage = openOn(disk);
+        write(storage);
+        writeSnapshot(storage, INSTALLED);
+        return storage;
+    }
+
+    private static List<Long> archived(Storage storage) {
+        StorageArchive archive = storage.archive().orElseThrow();
+        List<Long> zxids = new ArrayList<>();
+        for (StorageArchive.Segment segment : archive.segments()) {
+            try (LogReader reader = archive.read(segment).orElseThrow()) {
+                while (reader.next()) {
+                    zxids.add(reader.zxid());
+                }
+            }
+        }
+        return zxids;
+    }
+
+    private static List<Long> upTo(long last) {
+        return LongStream.rangeClosed(1, last).boxed().toList();
+    }
+
+    private void assumeRetiredLog() {
+        try (Storage storage = beforeRetirement(new SimulatedDisk())) {
+            storage.log().retire(COMMITTED, INSTALLED);
+            assertEquals(List.of(), read(storage, 0), "a retired record must never be replayed");
+            assumeTrue(
+                    storage.archive().isPresent() && !archived(storage).isEmpty(), "this storage keeps no retired log");
+        }
+    }
+
+    @Test
+    void retiredRecordsAreOnlyInTheArchiveUntilTheyArePurged() {
+        assumeRetiredLog();
+        SimulatedDisk disk = new SimulatedDisk();
+        try (Storage storage = beforeRetirement(disk)) {
+            storage.log().retire(COMMITTED, INSTALLED);
+            assertEquals(upTo(COMMITTED), archived(storage));
+            append(storage, INSTALLED + 1);
+        }
+        try (Storage storage = openOn(disk)) {
+            assertEquals(List.of(INSTALLED + 1), read(storage, 0));
+            assertEquals(INSTALLED + 1, storage.log().unbrokenFrom());
+            storage.log().purgeBefore(COMMITTED);
+            assertTrue(archived(storage).contains(COMMITTED));
+            storage.log().purgeBefore(INSTALLED + 1);
+            assertEquals(List.of(INSTALLED + 1), archived(storage));
+        }
+    }
+
+    @Test
+    void aRetirementCanBeRepeatedAfterThePowerFailedAtAnyCall() {
+        assumeRetiredLog();
+        boolean interrupted = true;
+        for (int cut = 1; interrupted; cut++) {
+            SimulatedDisk disk = new SimulatedDisk();
+            Storage storage = beforeRetirement(disk);
+            disk.cutPowerAt(cut);
+            try {
+                storage.log().retire(COMMITTED, INSTALLED);
+                interrupted = false;
+            } catch (StorageException powerCut) {
+                assertTrue(cut < CALLS_MAX, "the retirement never succeeds");
+            }
+            for (int crash = 0; crash < POWER_CUTS; crash++) {
+                String moment = "power cut at call " + cut + ", seed " + crash;
+                try (Storage again = openOn(disk.afterPowerLoss(new Random(crash)))) {
+                    assertEquals(upTo(interrupted ? again.log().lastZxid() : 0), read(again, 0), moment);
+                    again.log().retire(COMMITTED, INSTALLED);
+                    assertEquals(0, again.log().lastZxid(), moment);
+                    assertEquals(upTo(COMMITTED), archived(again), moment);
+                }
+            }
+        }
+    }
+
+    @Test
+    void theInventoryMeasuresAndDeletesSingleFiles() {
+        try (Storage storage = openOn(new SimulatedDisk())) {
+            assumeTrue(storage.inventory().isPresent(), "this storage has no inventory");
+            StorageInventory inventory = storage.inventory().orElseThrow();
+            write(storage);
+            assertEquals(1, inventory.logFiles().get(0));
+            long logBytes = inventory.logBytes(inventory.logFiles()).stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+            assertTrue(logBytes > 0);
+            assertTrue(inventory.snapshotBytes(20) > 0);
+            inventory.deleteSnapshot(20);
+            assertEquals(0, inventory.snapshotBytes(20));
+            assertEquals(
+                    List.of(50L, 40L, 30L, 10L), storage.snapshots().zxids().subList(0, 4));
         }
     }
 

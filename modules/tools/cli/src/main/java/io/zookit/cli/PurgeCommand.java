@@ -9,10 +9,14 @@ import java.text.DateFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /**
  * Deletes old snapshots and the log before the oldest retained one. Only snapshots that were read and found valid count
@@ -38,8 +42,21 @@ final class PurgeCommand extends DataCommand {
     @Option(names = "--quiet", description = "Print only which files were removed.")
     private boolean quiet;
 
+    @Option(
+            names = "--reclaim",
+            description = "Free all possible space: have the running server take a snapshot, and delete everything"
+                    + " before it, including the history. Cannot be combined with -n.")
+    private boolean reclaim;
+
+    @Spec
+    private @Nullable CommandSpec command;
+
     @Override
     void checkOptions() {
+        if (reclaim && Console.require(command).commandLine().getParseResult().hasMatchedOption("-n")) {
+            throw new ParameterException(
+                    Console.require(command).commandLine(), "--reclaim cannot be combined with -n");
+        }
         if (count < RETAINED_MIN) {
             throw new ToolException("-n " + count + ": at least " + RETAINED_MIN + " snapshots must be kept");
         }
@@ -53,9 +70,15 @@ final class PurgeCommand extends DataCommand {
         if (before.isEmpty() && !data.hasFolder()) {
             return null;
         }
+        Optional<String> noSnapshot = Optional.empty();
         try (Storage storage = data.load(tools)) {
-            if (!storage.purgeBeside(count)) {
+            if (!storage.purgeBeside(retained())) {
                 return null;
+            }
+            if (reclaim) {
+                // The first purge has made room for the snapshot.
+                noSnapshot = SnapshotRequest.send(data.config().dataDir());
+                storage.purgeBeside(retained());
             }
         }
         List<Path> after = data.files();
@@ -63,7 +86,17 @@ final class PurgeCommand extends DataCommand {
         before.keySet().removeAll(Set.copyOf(after));
         before.forEach((file, changed) -> out.println("Removing file: " + time.format(changed) + "\t" + file));
         printLeft(zxids(after, "snapshot."), zxids(after, "log."), out);
-        return Main.EXIT_NORMAL;
+        return exitCode(noSnapshot, out);
+    }
+
+    private int retained() {
+        return reclaim ? 1 : count;
+    }
+
+    private static int exitCode(Optional<String> noSnapshot, PrintWriter out) {
+        noSnapshot.ifPresent(reason ->
+                out.println("No snapshot was taken, so the log after the newest snapshot remains: " + reason));
+        return noSnapshot.isPresent() ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
     }
 
     /** Returns the zxids in the file names, newest first. */
@@ -79,14 +112,16 @@ final class PurgeCommand extends DataCommand {
     @Override
     int run(Storage storage, PrintWriter out) {
         int before = storage.snapshots().zxids().size();
-        long oldest = storage.snapshots().retain(count);
+        long oldest = storage.snapshots().retain(retained());
         // Delete log files only if a snapshot was deleted, which shows that enough valid snapshots remain. Without
         // enough valid snapshots, startup may need the whole log.
         if (storage.snapshots().zxids().size() < before) {
             storage.log().purgeBefore(oldest + 1);
         }
         printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()), out);
-        return Main.EXIT_NORMAL;
+        return exitCode(
+                reclaim ? Optional.of("this storage plugin cannot be purged while its server runs") : Optional.empty(),
+                out);
     }
 
     private void printLeft(List<Long> snapshots, List<Long> log, PrintWriter out) {

@@ -5,6 +5,7 @@ import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
 import io.zookit.disk.LogPlace;
 import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.RetiredLog;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -15,7 +16,12 @@ import io.zookit.spi.storage.TransactionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +51,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private final LogPlace place;
     private final MissingRecords missing;
     private final LogFiles files;
+    private final RetiredLog retired;
     /** Serializes purges and truncations, which delete files at opposite ends of the log. Writes never take it. */
     private final Object deleteLock = new Object();
 
@@ -89,6 +96,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         this.links = links;
         this.snapshots = snapshots;
         this.place = place;
+        this.retired = new RetiredLog(disk, directory, snapshots);
         this.missing = new MissingRecords(links, snapshots);
         if (found.files().isEmpty()) {
             place.ends();
@@ -236,13 +244,43 @@ final class FileLog implements TransactionLog, AutoCloseable {
     public void truncateAfter(long zxid) {
         requireSound();
         Check.state(pending.position() == 0, "the log must be synced before truncation");
-        if (zxid == lastZxid) {
-            return;
+        if (zxid != lastZxid) {
+            shorten(() -> cut(zxid));
         }
+    }
+
+    @Override
+    public void retire(long committedZxid, long snapshotZxid) {
+        requireSound();
+        Check.state(pending.position() == 0, "the log must be synced before it is retired");
+        if (lastZxid != 0) {
+            shorten(() -> retireFiles(committedZxid, snapshotZxid));
+        }
+    }
+
+    private void retireFiles(long committedZxid, long snapshotZxid) {
+        place.ends();
+        Map<Long, LogFile> all = new HashMap<>();
+        NavigableMap<Long, Path> paths = new TreeMap<>();
+        for (LogFile file : files.all()) {
+            all.put(file.firstZxid(), file);
+            paths.put(file.firstZxid(), file.path());
+        }
+        retired.retire(
+                paths, committedZxid, snapshotZxid, first -> files.remove(Objects.requireNonNull(all.get(first))));
+        lastZxid = 0;
+    }
+
+    /** Removes records from the end of the log. */
+    private interface Removal {
+        void run() throws IOException;
+    }
+
+    private void shorten(Removal removal) {
         try {
             finishFile();
             synchronized (deleteLock) {
-                cut(zxid);
+                removal.run();
             }
             unbrokenFrom = NOT_KNOWN;
             gapPossible = false;
@@ -319,6 +357,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     @Override
     public void purgeBefore(long zxid) {
         synchronized (deleteLock) {
+            retired.purgeBefore(zxid);
             LogFile oldest;
             while ((oldest = files.takeOldestBefore(zxid)) != null) {
                 try {

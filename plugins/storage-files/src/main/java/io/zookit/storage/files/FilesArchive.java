@@ -3,6 +3,7 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.RetiredLog;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
 import java.io.IOException;
@@ -23,6 +24,10 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
         return new SnapshotFiles(disk, data, "");
     }
 
+    RetiredLog retired() {
+        return new RetiredLog(disk, log, snapshots());
+    }
+
     @Override
     public List<Segment> segments() {
         List<Segment> segments = new ArrayList<>();
@@ -36,14 +41,18 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
                 throw DiskFailure.of("read", path, e);
             }
         }
-        return segments;
+        return retired().segments(segments);
     }
 
     @Override
     public Optional<SegmentReader> read(Segment segment) {
-        Path path = log.resolve(FileNames.of(FileNames.LOG, segment.firstZxid()));
+        Path live = log.resolve(FileNames.of(FileNames.LOG, segment.firstZxid()));
+        return retired().read(segment, live, path -> open(path, segment.firstZxid()));
+    }
+
+    private Optional<SegmentReader> open(Path path, long firstZxid) {
         try {
-            return Optional.of(new Entries(disk.open(path, DiskCalls.Access.READ), path, segment.firstZxid()));
+            return Optional.of(new Entries(disk.open(path, DiskCalls.Access.READ), path, firstZxid));
         } catch (NoSuchFileException purged) {
             return Optional.empty();
         } catch (IOException e) {

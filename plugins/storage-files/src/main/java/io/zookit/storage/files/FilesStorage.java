@@ -1,6 +1,7 @@
 package io.zookit.storage.files;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskInventory;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.StorageDirectories;
 import io.zookit.disk.StorageOnDisk;
@@ -8,6 +9,7 @@ import io.zookit.disk.ValueFiles;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
@@ -24,7 +26,7 @@ final class FilesStorage extends StorageOnDisk {
     private static final Set<String> EPOCHS = Set.of("acceptedEpoch", "currentEpoch");
 
     private final DiskCalls disk;
-    private final StorageArchive archive;
+    private final FilesArchive archive;
     private final LogOptions options;
     private final String packing;
     private final ServerClock clock;
@@ -54,6 +56,15 @@ final class FilesStorage extends StorageOnDisk {
     @Override
     public Optional<StorageArchive> archive() {
         return Optional.of(archive);
+    }
+
+    @Override
+    public Optional<StorageInventory> inventory() {
+        return Optional.of(new DiskInventory(
+                disk,
+                () -> findFiles(archive.data(), archive.log()).log(),
+                archive.retired(),
+                new SnapshotFiles(disk, archive.data(), packing)::paths));
     }
 
     @Override

@@ -160,8 +160,11 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected void deleteFiles(long zxid) {
-        for (FileNames.Numbered file : files(zxid)) {
-            PurgedFiles.delete(disk, directory.resolve(file.name()));
-        }
+        paths(zxid).forEach(path -> PurgedFiles.delete(disk, path));
+    }
+
+    /** Returns all files of a snapshot. */
+    List<Path> paths(long zxid) {
+        return files(zxid).stream().map(file -> directory.resolve(file.name())).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.zookit.storage.mapdb;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.RetiredLog;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SortedTables;
@@ -26,6 +27,10 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
         return new SnapshotFiles(disk, data);
     }
 
+    RetiredLog retired() {
+        return new RetiredLog(disk, log, snapshots());
+    }
+
     @Override
     public List<Segment> segments() {
         List<Segment> segments = new ArrayList<>();
@@ -38,14 +43,18 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
                 throw DiskFailure.of("read", path(zxid), e);
             }
         }
-        return segments;
+        return retired().segments(segments);
     }
 
     @Override
     public Optional<SegmentReader> read(Segment segment) {
+        return retired().read(segment, path(segment.firstZxid()), file -> open(file, segment.firstZxid()));
+    }
+
+    private Optional<SegmentReader> open(Path file, long firstZxid) {
         DiskVolume volume;
         try {
-            volume = DiskVolume.open(disk, path(segment.firstZxid()), DiskCalls.Access.READ);
+            volume = DiskVolume.open(disk, file, DiskCalls.Access.READ);
         } catch (StorageException failure) {
             if (failure.getCause() instanceof NoSuchFileException) {
                 return Optional.empty();
@@ -53,7 +62,7 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
             throw failure;
         }
         try {
-            return Optional.of(new Frames(volume, SegmentHeader.read(volume, segment.firstZxid())));
+            return Optional.of(new Frames(volume, SegmentHeader.read(volume, firstZxid)));
         } catch (RuntimeException failure) {
             volume.close();
             throw failure;

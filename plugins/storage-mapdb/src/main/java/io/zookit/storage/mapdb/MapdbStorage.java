@@ -1,13 +1,16 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskInventory;
 import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.RetiredLog;
 import io.zookit.disk.StorageDirectories;
 import io.zookit.disk.StorageOnDisk;
 import io.zookit.disk.ValueFiles;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
@@ -24,7 +27,7 @@ final class MapdbStorage extends StorageOnDisk {
     static final String DIRECTORY = "mapdb-1";
 
     private final DiskCalls disk;
-    private final StorageArchive archive;
+    private final MapdbArchive archive;
     private final LogOptions options;
     private final ServerClock clock;
     private final SplittableRandom random;
@@ -59,6 +62,16 @@ final class MapdbStorage extends StorageOnDisk {
     @Override
     public Optional<StorageArchive> archive() {
         return Optional.of(archive);
+    }
+
+    @Override
+    public Optional<StorageInventory> inventory() {
+        SnapshotFiles snapshots = new SnapshotFiles(disk, archive.data());
+        return Optional.of(new DiskInventory(
+                disk,
+                () -> findFiles(archive.data(), archive.log()).log(),
+                archive.retired(),
+                zxid -> List.of(snapshots.path(zxid))));
     }
 
     @Override
@@ -98,7 +111,8 @@ final class MapdbStorage extends StorageOnDisk {
                 recovery,
                 found,
                 gap,
-                directories.logPlace()));
+                directories.logPlace(),
+                new RetiredLog(disk, directories.log(), snapshots)));
         return new Parts(log, snapshots, values);
     }
 

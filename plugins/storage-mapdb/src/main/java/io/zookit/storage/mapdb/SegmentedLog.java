@@ -2,6 +2,7 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.LogPlace;
+import io.zookit.disk.RetiredLog;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -11,6 +12,8 @@ import io.zookit.spi.storage.TransactionLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +49,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private final LogRecovery recovery;
     private final SnapshotGap snapshotGap;
     private final LogPlace place;
+    private final RetiredLog retired;
     private final FrameBuilder frame = new FrameBuilder();
     private final LogGrowthRate pace = new LogGrowthRate();
 
@@ -90,7 +94,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             LogRecovery recovery,
             LogRecovery.Found found,
             SnapshotGap snapshotGap,
-            LogPlace place) {
+            LogPlace place,
+            RetiredLog retired) {
         this.disk = disk;
         this.directory = directory;
         this.options = options;
@@ -100,6 +105,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.recovery = recovery;
         this.snapshotGap = snapshotGap;
         this.place = place;
+        this.retired = retired;
         this.segments = found.segments();
         this.tail = found.tail();
         this.lastZxid = found.lastZxid();
@@ -226,19 +232,24 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         if (current != null && !gapAhead && current.hasRoomFor(paddedLength) && !(rollWanted && spares.isReady())) {
             return current;
         }
-        if (current != null) {
-            if (current.isUnsynced()) {
-                current.force();
-            }
-            current.releaseRoom();
-            current.close();
-            tail = null;
-        }
+        finishTail();
         SegmentTail begun = beginSegment(paddedLength);
         tail = begun;
         rollWanted = false;
         gapAhead = false;
         return begun;
+    }
+
+    /** Syncs and closes the current segment, and frees its preallocated space. */
+    private void finishTail() {
+        SegmentTail current = tail;
+        if (current != null) {
+            if (current.isUnsynced()) {
+                current.force();
+            }
+            current.releaseRoom();
+            closeTail();
+        }
     }
 
     private SegmentTail beginSegment(int paddedLength) {
@@ -305,6 +316,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     @Override
     public void purgeBefore(long zxid) {
         synchronized (deleteLock) {
+            retired.purgeBefore(zxid);
             LogSegment oldest;
             while ((oldest = takeOldestBefore(zxid)) != null) {
                 try {
@@ -350,6 +362,30 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             int keptCount = keptSegments(all, zxid, truncation);
             try {
                 cut(all, keptCount, zxid, truncation);
+            } catch (RuntimeException e) {
+                throw fail(e);
+            }
+        }
+    }
+
+    @Override
+    public void retire(long committedZxid, long snapshotZxid) {
+        requireUsable();
+        Check.state(frame.isEmpty(), "the log must be synced before it is retired");
+        if (lastZxid == 0) {
+            return;
+        }
+        synchronized (deleteLock) {
+            try {
+                finishTail();
+                place.ends();
+                NavigableMap<Long, Path> files = new TreeMap<>();
+                synchronized (listLock) {
+                    segments.forEach(segment -> files.put(segment.firstZxid(), segment.path()));
+                    segments = List.of();
+                }
+                retired.retire(files, committedZxid, snapshotZxid, removed -> {});
+                endAt(List.of(), 0);
             } catch (RuntimeException e) {
                 throw fail(e);
             }
@@ -404,6 +440,10 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                         null);
             }
         }
+        endAt(kept, zxid);
+    }
+
+    private void endAt(List<LogSegment> kept, long zxid) {
         synchronized (listLock) {
             segments = List.copyOf(kept);
         }

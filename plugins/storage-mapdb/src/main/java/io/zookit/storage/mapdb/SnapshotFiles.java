@@ -57,7 +57,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         PurgedFiles.delete(disk, path(zxid));
     }
 
-    private Path path(long zxid) {
+    Path path(long zxid) {
         return directory.resolve(FileNames.of(FileNames.SNAPSHOT, zxid));
     }
 }

@@ -68,6 +68,14 @@ public interface Storage extends AutoCloseable {
     }
 
     /**
+     * Returns the sizes of the snapshots and log files of an open storage. Without them, the server cannot enforce a
+     * disk budget, so a purge keeps only a fixed number of snapshots. Empty by default.
+     */
+    default Optional<StorageInventory> inventory() {
+        return Optional.empty();
+    }
+
+    /**
      * Signals that the server is about to shut down. Writes continue until {@link #close}, but the storage should do
      * any slow disk work now. An ensemble member closes its storage while the others elect a new leader, and those
      * members may share its disk.

@@ -39,7 +39,8 @@ public interface StorageArchive {
     SnapshotStore snapshots();
 
     /**
-     * Lists the log files, oldest first. Only the last one may still grow.
+     * Lists the log files, oldest first, including {@linkplain TransactionLog#retire retired} ones. Only the last one
+     * may still grow.
      *
      * @throws StorageException if the directory cannot be read
      */

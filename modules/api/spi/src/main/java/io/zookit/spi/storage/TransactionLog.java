@@ -6,7 +6,7 @@ import java.util.Arrays;
 /**
  * Stores transactions in zxid order. A record is opaque to the log, except for its header.
  *
- * <p>Only one thread at a time calls {@link #append}, {@link #sync}, {@link #roll} and {@link #truncateAfter}: the
+ * <p>Only one thread at a time calls {@link #append}, {@link #sync}, {@link #roll}, {@link #truncateAfter} and {@link #retire}: the
  * server's log-writing thread, or the startup thread until the log-writing thread starts. {@link #read},
  * {@link #firstZxid}, {@link #lastZxid} and {@link #purgeBefore} must be thread-safe.
  */
@@ -89,6 +89,24 @@ public interface TransactionLog {
      *     because the zxid precedes the first record
      */
     void truncateAfter(long zxid);
+
+    /**
+     * Durably empties the log because a snapshot from the leader replaces it. The effect on this log, also after a
+     * crash, is that of {@code truncateAfter(0)}, which is the default implementation.
+     *
+     * <p>A storage may keep the committed records as its <em>retired log</em>, which only {@link StorageArchive} shows,
+     * and only as long as the snapshot exists. No method of this interface may return a retired record, because
+     * transactions may be missing between those records and the snapshot. {@link #purgeBefore} discards retired records
+     * like any others.
+     *
+     * @param committedZxid the zxid up to which the records are known to be committed; later ones must not be kept. No
+     *     record need have this zxid, and it is not greater than {@code snapshotZxid}
+     * @param snapshotZxid the zxid of the snapshot, which is already durable
+     * @throws StorageException if the log cannot be emptied
+     */
+    default void retire(long committedZxid, long snapshotZxid) {
+        truncateAfter(0);
+    }
 
     /** Starts a new file with the next record, if the storage uses files. Called when a snapshot starts. */
     void roll();

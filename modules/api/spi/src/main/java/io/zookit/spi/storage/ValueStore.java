@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores a few small named values, such as epochs and the session secret. Any thread may read, but only one thread at a
  * time may write.
+ *
+ * <p>A value whose name ends with {@code Secret} is confidential. A storage should let only the server's user read it.
  */
 public interface ValueStore {
     /**

@@ -84,6 +84,16 @@ record IsolatedLog(TransactionLog given, ContextLoader context) implements Trans
     }
 
     @Override
+    public void retire(long committedZxid, long snapshotZxid) {
+        ClassLoader before = context.enter();
+        try {
+            given.retire(committedZxid, snapshotZxid);
+        } finally {
+            ContextLoader.leave(before);
+        }
+    }
+
+    @Override
     public void roll() {
         ClassLoader before = context.enter();
         try {

@@ -7,6 +7,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
@@ -119,6 +120,11 @@ public final class IsolatedStorage implements Storage {
     }
 
     @Override
+    public Optional<StorageInventory> inventory() {
+        return context.call(given::inventory).map(inventory -> new Inventory(inventory, context));
+    }
+
+    @Override
     public boolean purgeBeside(int count) {
         ClassLoader before = context.enter();
         try {
@@ -176,6 +182,33 @@ public final class IsolatedStorage implements Storage {
         @Override
         public boolean deleteAfter(long zxid) {
             return context.call(() -> given.deleteAfter(zxid));
+        }
+    }
+
+    private record Inventory(StorageInventory given, ContextLoader context) implements StorageInventory {
+        @Override
+        public List<Long> logFiles() {
+            return context.call(given::logFiles);
+        }
+
+        @Override
+        public List<Long> logBytes(List<Long> firstZxids) {
+            return context.call(() -> given.logBytes(firstZxids));
+        }
+
+        @Override
+        public long snapshotBytes(long zxid) {
+            return context.call(() -> given.snapshotBytes(zxid));
+        }
+
+        @Override
+        public void deleteSnapshot(long zxid) {
+            ClassLoader before = context.enter();
+            try {
+                given.deleteSnapshot(zxid);
+            } finally {
+                ContextLoader.leave(before);
+            }
         }
     }
 

@@ -107,13 +107,27 @@ public final class Administration implements StateAccess, AutoCloseable {
 
     @Override
     public StoredSnapshot takeSnapshot() {
+        return takeSnapshot(false);
+    }
+
+    /**
+     * Takes a snapshot after which the caller purges, even if free space is low.
+     *
+     * @return its zxid
+     * @throws ServerBusyException if the snapshot cannot be taken
+     */
+    public long takeSnapshotToReclaim() {
+        return takeSnapshot(true).zxid();
+    }
+
+    private StoredSnapshot takeSnapshot(boolean toReclaim) {
         SnapshotStore store = facts.parts().storage().snapshots();
         SnapshotAt before = facts.lastSnapshot();
         long zxid = inspection.callOnStateThread(facts::lastZxid);
         if (before.zxid() == zxid && store.zxids().contains(zxid)) {
             return new Taken(store, zxid);
         }
-        boolean atRest = inspection.callOnStateThread(() -> want(zxid));
+        boolean atRest = inspection.callOnStateThread(() -> want(zxid, toReclaim));
         while (!atRest) {
             pause();
             // Check for idleness before reading the last snapshot. If no snapshot is in progress, any snapshot that has
@@ -127,14 +141,13 @@ public final class Administration implements StateAccess, AutoCloseable {
         throw new ServerBusyException("the snapshot could not be written; see the server log for the cause");
     }
 
-    private boolean want(long zxid) {
+    private boolean want(long zxid, boolean toReclaim) {
         if (!facts.serves()) {
             throw new ServerBusyException("cannot take a snapshot while there is no leader");
         }
-        if (!facts.diskSpace().hasRoomFor(Snapshots.dataBytes(facts.state()))) {
+        if (!snapshots.requestIfRoom(zxid, toReclaim)) {
             throw new ServerBusyException("not enough free disk space for a snapshot");
         }
-        snapshots.request(zxid);
         return false;
     }
 

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -192,6 +193,7 @@ public record PipelineFacts(
         measurements.put("startup_txns_load_time", once(start.tookMillis() - start.snapshotMillis()));
         measurements.put("dbinittime", once(start.tookMillis()));
         heap.writeTo(measurements);
+        historyMillis().ifPresent(millis -> measurements.put("history_reach_seconds", millis / 1000));
         long room = diskSpace.bytesBeforeFloor();
         if (room != Long.MAX_VALUE) {
             measurements.put("bytes_before_free_space_floor", room);
@@ -199,6 +201,14 @@ public record PipelineFacts(
         if (ensemble != null) {
             ensemble.writeTo(measurements);
         }
+    }
+
+    /** Returns how far back the history reaches, or empty if that is unknown. */
+    OptionalLong historyMillis() {
+        long since = statistics.historyStartMillis();
+        return since < 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(0, parts.clock().wallMillis() - since));
     }
 
     /** Returns a summary of one sample, for a value that is measured only at startup. */

@@ -69,8 +69,16 @@ public final class DiskSpaceMonitor {
         if (floor.bytesMax() == 0 || (nowMillis < nextCheckMillis && logGrowth.bytes() < loggedBytesNextCheck)) {
             return;
         }
-        floorBytes = floor.bytes(snapshotBytes.getAsLong());
         nextCheckMillis = nowMillis + INTERVAL_MILLIS;
+        measure();
+    }
+
+    /** Measures the free space now, unless the check is disabled. */
+    public void measure() {
+        if (floor.bytesMax() == 0) {
+            return;
+        }
+        floorBytes = floor.bytes(snapshotBytes.getAsLong());
         loggedBytes = logGrowth.bytes();
         loggedBytesNextCheck = loggedBytes + floorBytes / CHECKS_PER_FLOOR;
         usableBytes = storage.usableBytes();
@@ -100,7 +108,24 @@ public final class DiskSpaceMonitor {
      * @param snapshotBytes the estimated size of the snapshot
      */
     public boolean hasRoomFor(long snapshotBytes) {
-        boolean fits = floorBytes == 0 || usableBytes - (low ? floorBytes / 2 : floorBytes) >= snapshotBytes;
+        return fits(snapshotBytes, low ? floorBytes / 2 : floorBytes);
+    }
+
+    /**
+     * Returns whether there is enough space for a snapshot that is followed by a purge. Such a snapshot may use most of
+     * the floor, which exists for this purpose.
+     */
+    public boolean hasRoomToReclaim(long snapshotBytes) {
+        return fits(snapshotBytes, floorBytes / 4);
+    }
+
+    /** Returns the free space in bytes below which writes are rejected, or 0 if the check is disabled. */
+    public long floorBytes() {
+        return floorBytes;
+    }
+
+    private boolean fits(long snapshotBytes, long marginBytes) {
+        boolean fits = floorBytes == 0 || usableBytes - marginBytes >= snapshotBytes;
         if (!fits && !snapshotPostponed) {
             LOG.warn(
                     "Postponing a snapshot in {}: it needs about {} bytes, {} bytes are free and the"

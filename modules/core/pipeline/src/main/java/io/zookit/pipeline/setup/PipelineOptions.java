@@ -4,6 +4,7 @@ import io.zookit.monitoring.ServerDescription;
 import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.pipeline.snapshot.RetentionPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import java.util.Set;
 
@@ -23,7 +24,7 @@ import java.util.Set;
  * @param connectionsPerAddressMax the maximum number of connections from one address, or 0 for no limit
  * @param connectionsMax the maximum total number of connections, or 0 for no limit
  * @param snapshots determines when a snapshot is due
- * @param snapshotsRetained the number of snapshots to keep after writing a new one, or 0 to disable purging
+ * @param retention determines which snapshots and log files a purge keeps
  * @param changesBytesMax the memory for the history of recent znode changes, which reconnecting clients can
  *     request, or 0 to keep no history
  * @param skipAcl whether ACL checks are skipped
@@ -50,7 +51,7 @@ public record PipelineOptions(
         int connectionsPerAddressMax,
         int connectionsMax,
         SnapshotPolicy snapshots,
-        int snapshotsRetained,
+        RetentionPolicy retention,
         long changesBytesMax,
         boolean skipAcl,
         boolean extendedTypes,

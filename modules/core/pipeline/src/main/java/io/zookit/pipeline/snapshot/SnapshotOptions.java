@@ -4,7 +4,7 @@ package io.zookit.pipeline.snapshot;
  * The options for taking and retaining snapshots.
  *
  * @param policy determines when a snapshot is due
- * @param retained the number of snapshots to keep after writing a new one, or 0 to disable purging
+ * @param retention determines what a purge keeps
  * @param digest whether snapshots include the tree digest
  */
-public record SnapshotOptions(SnapshotPolicy policy, int retained, boolean digest) {}
+public record SnapshotOptions(SnapshotPolicy policy, RetentionPolicy retention, boolean digest) {}

@@ -19,6 +19,7 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
     private static final int GROWTH = 2;
 
     private static final long LOG_BYTES_MIN = 256L << 20;
+    private static final long OBSOLETE_BYTES_MIN = 1L << 20;
 
     /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */
     public static SnapshotPolicy byTransactions(int transactions) {
@@ -62,6 +63,18 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
      */
     boolean isReplayTooLong(int transactionsWanted, double usedShare) {
         return outgrowsData && ReplayBudget.isDue(usedShare, 2.0 * transactionsWanted / transactions - 1);
+    }
+
+    /**
+     * Returns whether a snapshot is due so that a purge can free disk space. The intervals between snapshots shrink with
+     * the free space, so that the log of the retained snapshots fits on a disk of any size.
+     *
+     * @param obsoleteBytes the stored bytes that a new snapshot makes obsolete, in addition to those it replaces
+     * @param dataBytes the estimated size of a snapshot
+     * @param headroomBytes the bytes that can be written before writes are rejected
+     */
+    static boolean isDueToFreeSpace(long obsoleteBytes, long dataBytes, long headroomBytes) {
+        return obsoleteBytes >= Math.max(OBSOLETE_BYTES_MIN, Math.max(dataBytes / 4, (headroomBytes - dataBytes) / 2));
     }
 
     /** Returns whether a log of the given size has outgrown the data. */

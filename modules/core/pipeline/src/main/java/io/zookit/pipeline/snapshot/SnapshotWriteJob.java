@@ -1,19 +1,12 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.model.Acl;
-import io.zookit.model.PersistedStat;
 import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.spi.ServerClock;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageException;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -35,11 +28,10 @@ final class SnapshotWriteJob implements Workers.Job {
     private static final long LOG_POLL_MILLIS = 10;
 
     private final Storage storage;
-    private final Set<Long> read;
+    private final Purger purger;
     private final long zxid;
     private final BooleanSupplier isLogged;
     private final List<OpenSession> sessions;
-    private final SnapshotOptions options;
     private final ServerClock clock;
     private final Statistics statistics;
     private final Runnable announce;
@@ -59,28 +51,24 @@ final class SnapshotWriteJob implements Workers.Job {
     /**
      * Creates the job.
      *
-     * @param read the zxids of the snapshots that this process has verified by reading them; used only by the
-     *     worker
      * @param isLogged whether the log is durable up to the zxid. An ensemble member may apply a transaction earlier,
      *     but a snapshot that is ahead of the log would leave a gap in the log after a crash
      */
     SnapshotWriteJob(
             Storage storage,
-            Set<Long> read,
+            Purger purger,
             long zxid,
             BooleanSupplier isLogged,
             List<OpenSession> sessions,
-            SnapshotOptions options,
             ServerClock clock,
             Statistics statistics,
             Runnable announce,
             Runnable announceTaken) {
         this.storage = storage;
-        this.read = read;
+        this.purger = purger;
         this.zxid = zxid;
         this.isLogged = isLogged;
         this.sessions = sessions;
-        this.options = options;
         this.clock = clock;
         this.statistics = statistics;
         this.announce = announce;
@@ -224,70 +212,6 @@ final class SnapshotWriteJob implements Workers.Job {
         LOG.info("snapshot of zxid 0x{} written in {} ms", Long.toHexString(zxid), took);
         // Notify before purging: learners may be waiting for this snapshot, and a purge reads whole snapshots.
         announceTaken.run();
-        purge();
-    }
-
-    /**
-     * Deletes old snapshots and logs. A failure wastes disk space but does not affect the new snapshot. While there are
-     * fewer valid snapshots than the retention count, the whole log is kept, so that the next startup can recover even
-     * if a snapshot has become corrupt.
-     */
-    private void purge() {
-        try {
-            int sound = options.retained() > 0 ? readKeptOnes() : 0;
-            if (sound > 0) {
-                long oldest = storage.snapshots().retain(options.retained());
-                if (sound == options.retained()) {
-                    storage.log().purgeBefore(oldest + 1);
-                }
-            }
-        } catch (RuntimeException failure) {
-            LOG.error("Failed to purge older snapshots or transaction logs; retrying after the next snapshot", failure);
-        }
-    }
-
-    /**
-     * Verifies the snapshots to be retained by reading them. The storage makes the same check before it purges, but
-     * only this method's check can be aborted, which matters because the consensus waits for this worker when the
-     * leader is lost.
-     *
-     * @return the number of valid snapshots, or 0 if aborted, in which case purging is left to the next snapshot
-     */
-    private int readKeptOnes() {
-        List<Long> newest = storage.snapshots().zxids();
-        int sound = 0;
-        for (int i = 0; i < newest.size() && sound < options.retained(); i++) {
-            long kept = newest.get(i);
-            try {
-                if (!read.contains(kept)) {
-                    storage.snapshots().read(kept, new Reading());
-                    read.add(kept);
-                }
-                sound++;
-            } catch (CancellationException leaderLost) {
-                return 0;
-            } catch (StorageException damaged) {
-                // The purge reports the corrupt snapshot and retains an older snapshot instead.
-                LOG.debug("snapshot of zxid 0x{} cannot be read", Long.toHexString(kept), damaged);
-            }
-        }
-        read.retainAll(newest);
-        return aborted ? 0 : sound;
-    }
-
-    /** A sink that discards its input and throws once the job is aborted. */
-    private final class Reading implements SnapshotSink {
-        @Override
-        public void session(long id, int timeoutMillis) {}
-
-        @Override
-        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            if (aborted) {
-                throw new CancellationException();
-            }
-        }
-
-        @Override
-        public void end(@Nullable Long digest) {}
+        purger.afterSnapshot();
     }
 }

@@ -15,10 +15,8 @@ import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -52,6 +50,12 @@ public final class Snapshots implements AutoCloseable {
      * for this many more snapshots.
      */
     private static final int SPARE_SNAPSHOTS = 5;
+
+    /** The interval at which the purger learns how much free space the server needs. */
+    private static final long SPACE_CHECK_MILLIS = 250;
+
+    /** The minimum time between two snapshots that are taken only because the tree has shrunk. */
+    private static final long SHRINK_PAUSE_MILLIS = 2_000;
 
     private static final long NOT_WANTED = Long.MAX_VALUE;
 
@@ -97,8 +101,12 @@ public final class Snapshots implements AutoCloseable {
     /** Guards starting and suspending snapshots, since the thread that modifies the storage can suspend them. */
     private final Object starting = new Object();
 
-    /** The zxids of the snapshots that were verified by reading them. Used only by the current worker. */
-    private final Set<Long> read = new HashSet<>();
+    private final Purger purger;
+    private long nextSpaceCheckMillis = Long.MIN_VALUE;
+    private long begunMillis = Long.MIN_VALUE;
+
+    /** Whether the requested snapshot is followed by a purge even if automatic purging is disabled. */
+    private boolean reclaiming;
 
     private boolean warnedOfRoom;
     private boolean suspended;
@@ -153,6 +161,7 @@ public final class Snapshots implements AutoCloseable {
         this.workers = workers;
         this.random = random;
         this.options = options;
+        this.purger = new Purger(storage, options.retention(), clock, statistics);
         this.transactionsWanted = drawNext();
         this.budgetNanos = recoveredBudgetNanos();
     }
@@ -176,14 +185,21 @@ public final class Snapshots implements AutoCloseable {
         return half + random.nextInt(half);
     }
 
+    /** Starts the background purging. */
+    public void start() {
+        purger.start(workers);
+    }
+
     /** Continues the snapshot in progress, or starts one if it is due. Called at the end of each cycle. */
     public void endCycle(long nowMillis) {
         keepRoom();
+        informPurger(nowMillis);
         if (walk != null) {
             continueWalk(walk, nowMillis);
-        } else if ((isDue() || isWanted())
+        } else if ((isDue() || isWanted() || isDueToFreeSpace(nowMillis))
                 && (writeJob == null || writeJob.isOver())
-                && diskSpace.hasRoomFor(dataBytes())) {
+                && hasRoom()) {
+            begunMillis = nowMillis;
             begin();
         }
         if (backpressure.update(walk == null ? 0 : pendingBytes - traversedBytes, retainedBytesMax, nowMillis)) {
@@ -208,6 +224,29 @@ public final class Snapshots implements AutoCloseable {
     public void request(long atLeastZxid) {
         boolean isQueued = walk != null && wantedZxid != NOT_WANTED;
         wantedZxid = isQueued ? Math.max(wantedZxid, atLeastZxid) : atLeastZxid;
+    }
+
+    /**
+     * Requests a snapshot for an operator, if there is room for it.
+     *
+     * @param toReclaim whether the operator purges afterwards, so that the snapshot may use more of the free space
+     * @return false if there is too little free space
+     */
+    public boolean requestIfRoom(long atLeastZxid, boolean toReclaim) {
+        diskSpace.measure();
+        reclaiming |= toReclaim;
+        if (!hasRoom()) {
+            reclaiming = false;
+            return false;
+        }
+        request(atLeastZxid);
+        return true;
+    }
+
+    private boolean hasRoom() {
+        return reclaiming || options.retention().purges()
+                ? diskSpace.hasRoomToReclaim(dataBytes())
+                : diskSpace.hasRoomFor(dataBytes());
     }
 
     /**
@@ -254,6 +293,9 @@ public final class Snapshots implements AutoCloseable {
         }
         if (current != null) {
             current.abort();
+        }
+        purger.suspend();
+        if (current != null) {
             current.join();
         }
     }
@@ -263,6 +305,7 @@ public final class Snapshots implements AutoCloseable {
         synchronized (starting) {
             suspended = false;
         }
+        purger.resume();
     }
 
     /**
@@ -274,6 +317,28 @@ public final class Snapshots implements AutoCloseable {
         if (current != null) {
             diskSpace.reserve(current.isOver() ? 0 : Math.max(0, bytesToCapture));
         }
+    }
+
+    private void informPurger(long nowMillis) {
+        if (nowMillis < nextSpaceCheckMillis || !options.retention().purges()) {
+            return;
+        }
+        nextSpaceCheckMillis = nowMillis + SPACE_CHECK_MILLIS;
+        boolean isWriting = writeJob != null && !writeJob.isOver();
+        purger.needSpace(diskSpace.floorBytes(), isWriting ? Math.max(0, bytesToCapture) : dataBytes());
+        if (!isWriting && diskSpace.bytesBeforeFloor() - diskSpace.floorBytes() < dataBytes()) {
+            purger.wake();
+        }
+    }
+
+    /** Returns whether a snapshot is due so that a purge can free disk space. */
+    private boolean isDueToFreeSpace(long nowMillis) {
+        if (!options.retention().purges() || logGrowth.transactions() == transactionsBefore) {
+            return false;
+        }
+        long shrunk = nowMillis - SHRINK_PAUSE_MILLIS < begunMillis ? 0 : purger.newestSnapshotBytes() - dataBytes();
+        return SnapshotPolicy.isDueToFreeSpace(
+                logGrowth.bytes() - bytesBefore + Math.max(0, shrunk), dataBytes(), diskSpace.bytesBeforeFloor());
     }
 
     private boolean isDue() {
@@ -288,7 +353,7 @@ public final class Snapshots implements AutoCloseable {
      * Without purging, such snapshots could fill up the disk.
      */
     private boolean hasRoomForEarlySnapshot() {
-        boolean hasRoom = options.retained() > 0 || diskSpace.bytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
+        boolean hasRoom = options.retention().purges() || diskSpace.bytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
         if (!hasRoom && !warnedOfRoom) {
             LOG.warn(
                     "Taking fewer snapshots because {} has room for fewer than {} more snapshots and purging is"
@@ -335,7 +400,7 @@ public final class Snapshots implements AutoCloseable {
         long zxid = state.tree().lastZxid();
         BooleanSupplier isLogged = zxid == recoveredZxid ? () -> true : () -> syncedZxid.getAsLong() >= zxid;
         SnapshotWriteJob started = new SnapshotWriteJob(
-                storage, read, zxid, isLogged, sessions, options, clock, statistics, announce, announceTaken);
+                storage, purger, zxid, isLogged, sessions, clock, statistics, announce, announceTaken);
         if (!start(started)) {
             return;
         }
@@ -348,6 +413,7 @@ public final class Snapshots implements AutoCloseable {
         budgetNanos = ReplayBudget.nanos(state.tree().nodeCount(), snapshotBytes);
         awaited = wantedZxid != NOT_WANTED;
         wantedZxid = NOT_WANTED;
+        reclaiming = false;
         rollLog.run();
         pendingBytes = 0;
         traversedBytes = 0;
@@ -431,6 +497,7 @@ public final class Snapshots implements AutoCloseable {
 
     private void finish(SnapshotWalk walking, SnapshotWriteJob current) {
         if (walking.zxid() >= wantedZxid) {
+            reclaiming = false;
             // A learner that times out while it waits for this snapshot reconnects and requests it again.
             wantedZxid = NOT_WANTED;
         }
@@ -473,6 +540,7 @@ public final class Snapshots implements AutoCloseable {
     @Override
     public void close() {
         suspend();
+        purger.close();
     }
 
     /** Receives the znodes that the traversal visits, and the znodes that change before the traversal reaches them. */

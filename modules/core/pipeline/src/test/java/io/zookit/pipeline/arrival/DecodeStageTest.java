@@ -24,6 +24,7 @@ import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
+import io.zookit.pipeline.snapshot.RetentionPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;
@@ -87,7 +88,7 @@ public class DecodeStageTest {
                 0,
                 0,
                 SnapshotPolicy.byTransactions(100),
-                0,
+                RetentionPolicy.KEEP_ALL,
                 0,
                 false,
                 false,

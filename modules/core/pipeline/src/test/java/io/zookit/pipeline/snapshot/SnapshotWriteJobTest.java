@@ -15,7 +15,6 @@ import io.zookit.spi.storage.TransactionLog;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -44,13 +43,14 @@ class SnapshotWriteJobTest {
 
     private SnapshotWriteJob writing(Map<String, Supplier<Object>> snapshots) {
         SnapshotStore store = of(SnapshotStore.class, snapshots);
+        Storage storage =
+                of(Storage.class, Map.of("snapshots", () -> store, "log", () -> of(TransactionLog.class, Map.of())));
         return new SnapshotWriteJob(
-                of(Storage.class, Map.of("snapshots", () -> store, "log", () -> of(TransactionLog.class, Map.of()))),
-                new HashSet<>(),
+                storage,
+                new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), statistics),
                 ZXID,
                 () -> logged,
                 List.of(),
-                new SnapshotOptions(SnapshotPolicy.byTransactions(1), 3, false),
                 ServerClock.system(),
                 statistics,
                 () -> {},

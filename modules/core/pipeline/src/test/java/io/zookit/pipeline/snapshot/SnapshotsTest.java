@@ -156,7 +156,7 @@ class SnapshotsTest {
                 () -> {},
                 worker,
                 new Random(1),
-                new SnapshotOptions(policy, 0, false));
+                new SnapshotOptions(policy, RetentionPolicy.KEEP_ALL, false));
     }
 
     /** Implements an interface of which only one method is called. */

@@ -8,6 +8,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
@@ -86,6 +87,12 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
         return storage.archive();
     }
 
+    /** Returns no inventory, because a simulated disk records no file times and has no capacity. */
+    @Override
+    public Optional<StorageInventory> inventory() {
+        return Optional.empty();
+    }
+
     @Override
     public boolean purgeBeside(int count) {
         return storage.purgeBeside(count);
@@ -132,11 +139,20 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
 
     @Override
     public void truncateAfter(long zxid) {
+        cut(zxid, () -> storage.log().truncateAfter(zxid));
+    }
+
+    @Override
+    public void retire(long committedZxid, long snapshotZxid) {
+        cut(0, () -> storage.log().retire(committedZxid, snapshotZxid));
+    }
+
+    private void cut(long zxid, Runnable removal) {
         boolean isOlder = zxid == 0 && storage.log().lastZxid() < data.snapshotZxid();
         long end = zxid == 0 ? data.snapshotZxid() : zxid;
         listener.cutBegins(end);
         if (!keepsOlderLog || !isOlder) {
-            storage.log().truncateAfter(zxid);
+            removal.run();
         }
         data.cutAfter(zxid);
         listener.cutAfter(end);

@@ -72,8 +72,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "Snapshots",
-                            "storage, read, zxid, isLogged,",
-                            "storage, read, zxid + 1, isLogged,"))),
+                            "storage, purger, zxid, isLogged,",
+                            "storage, purger, zxid + 1, isLogged,"))),
             entry(
                     Mutant.ANSWERED_BEFORE_COMMIT,
                     List.of(new Edit(

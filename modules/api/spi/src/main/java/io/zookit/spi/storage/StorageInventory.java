@@ -1,0 +1,28 @@
+package io.zookit.spi.storage;
+
+import java.util.List;
+
+/**
+ * Lists and measures the files of an open storage, so that the server can keep history within a disk budget. Another
+ * process may purge files at any time. Thread-safe. Each method throws {@link StorageException} if the disk fails.
+ *
+ * <p>The server also calls {@link TransactionLog#unbrokenFrom} and {@link Storage#usableBytes} of such a storage from
+ * the thread that purges.
+ */
+public interface StorageInventory {
+    /** Returns the first zxid of each log file, oldest first, including {@linkplain TransactionLog#retire retired} files. */
+    List<Long> logFiles();
+
+    /**
+     * Returns the sizes in bytes of log files, in the order of the argument. A file that no longer exists has size 0.
+     *
+     * @param firstZxids a result of {@link #logFiles}
+     */
+    List<Long> logBytes(List<Long> firstZxids);
+
+    /** Returns the size of a snapshot in bytes, or 0 if it does not exist. */
+    long snapshotBytes(long zxid);
+
+    /** Durably deletes a snapshot, if it exists. */
+    void deleteSnapshot(long zxid);
+}

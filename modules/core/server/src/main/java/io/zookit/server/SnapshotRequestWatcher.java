@@ -1,0 +1,73 @@
+package io.zookit.server;
+
+import io.zookit.kernel.SnapshotRequestFile;
+import io.zookit.model.Zxid;
+import io.zookit.pipeline.schedule.Workers;
+import java.io.IOException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the snapshots that {@code zkTool.sh purge --reclaim} requests through a {@link SnapshotRequestFile}. */
+final class SnapshotRequestWatcher implements Workers.Job {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequestWatcher.class);
+    private static final long POLL_MILLIS = 1_000;
+
+    private final SnapshotRequestFile request;
+    private final LongSupplier takeSnapshot;
+    private volatile Workers.@Nullable Worker worker;
+    private volatile boolean stopped;
+
+    /**
+     * Creates the job.
+     *
+     * @param takeSnapshot takes a snapshot and returns its zxid
+     */
+    SnapshotRequestWatcher(SnapshotRequestFile request, LongSupplier takeSnapshot) {
+        this.request = request;
+        this.takeSnapshot = takeSnapshot;
+    }
+
+    void start(Workers workers) {
+        worker = workers.begin("snapshot-request", this);
+    }
+
+    /** Stops watching. Call after the pipeline is closed, which ends the wait for a snapshot. */
+    void stop() {
+        stopped = true;
+        Workers.Worker current = worker;
+        if (current != null) {
+            current.wake();
+            current.join();
+        }
+    }
+
+    @Override
+    public long work() {
+        if (stopped) {
+            return Workers.OVER;
+        }
+        try {
+            if (request.isRunning()) {
+                request.fail("the server restarted before the snapshot was complete");
+            } else if (request.accept()) {
+                serve();
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot respond to the snapshot request in the data directory: {}", e.toString());
+        }
+        return stopped ? Workers.OVER : POLL_MILLIS;
+    }
+
+    private void serve() throws IOException {
+        try {
+            LOG.info("Took the snapshot of zxid {} for purge --reclaim", Zxid.text(takeSnapshot.getAsLong()));
+        } catch (RuntimeException failure) {
+            LOG.warn("Cannot take a snapshot for purge --reclaim: {}", failure.getMessage());
+            request.fail(String.valueOf(failure.getMessage()));
+            return;
+        }
+        request.succeed();
+    }
+}

@@ -1,0 +1,174 @@
+package io.zookit.disk;
+
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.StorageArchive.Segment;
+import io.zookit.spi.storage.StorageArchive.SegmentReader;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps log files that a leader's snapshot has replaced, for history queries only (see
+ * {@link io.zookit.spi.storage.TransactionLog#retire}). Thread-safe.
+ *
+ * <p>A file is retired by one atomic rename to {@code history.FIRST-LAST-SNAPSHOT}, and its content is unchanged. No
+ * server or tool takes a file of that name for a part of the log. {@code FIRST} is the zxid of its first record.
+ * Records after {@code LAST} may be uncommitted and are never shown. {@code SNAPSHOT} is the zxid of the leader's
+ * snapshot. That snapshot is the only evidence of the gap after the file, so the file is ignored once it is gone.
+ */
+public final class RetiredLog {
+    private static final String PREFIX = "history.";
+    private static final String ZXID = "([0-7][0-9a-f]{15}|[0-9a-f]{1,15})";
+    private static final Pattern NAME = Pattern.compile(Pattern.quote(PREFIX) + ZXID + "-" + ZXID + "-" + ZXID);
+    private static final int HEX = 16;
+
+    private final DiskCalls disk;
+    private final Path directory;
+    private final SnapshotStore snapshots;
+
+    private record Retired(Path path, long firstZxid, long lastZxid, long snapshotZxid) {
+        Segment segment() {
+            return new Segment(firstZxid, String.valueOf(path.getFileName()));
+        }
+    }
+
+    /**
+     * Creates the object without accessing the disk.
+     *
+     * @param directory the log directory
+     */
+    public RetiredLog(DiskCalls disk, Path directory, SnapshotStore snapshots) {
+        this.disk = disk;
+        this.directory = directory;
+        this.snapshots = snapshots;
+    }
+
+    /**
+     * Retires the files that contain committed records, and deletes the others. Starts with the newest file and makes
+     * each step durable, so that a crash leaves a log without a gap, for which the call can be repeated.
+     *
+     * @param log all log files, closed, by their first zxid
+     * @param removed called with the first zxid of each file that has left the log
+     * @throws StorageException if a file cannot be renamed or deleted
+     */
+    public void retire(NavigableMap<Long, Path> log, long committedZxid, long snapshotZxid, LongConsumer removed) {
+        // If an interrupted call has retired later files, everything before them is committed.
+        long last = list().stream()
+                .filter(file -> file.snapshotZxid == snapshotZxid && !log.isEmpty() && file.firstZxid > log.lastKey())
+                .findFirst()
+                .map(file -> file.firstZxid - 1)
+                .orElse(committedZxid);
+        for (Map.Entry<Long, Path> file : log.descendingMap().entrySet()) {
+            long first = file.getKey();
+            if (first > last) {
+                PurgedFiles.delete(disk, file.getValue());
+            } else {
+                rename(
+                        file.getValue(),
+                        PREFIX + Long.toHexString(first) + "-" + Long.toHexString(last) + "-"
+                                + Long.toHexString(snapshotZxid));
+                last = first - 1;
+            }
+            removed.accept(first);
+        }
+    }
+
+    private void rename(Path file, String name) {
+        try {
+            try {
+                disk.rename(file, directory.resolve(name));
+            } catch (NoSuchFileException purged) {
+                // Another process has purged the file. Forcing the directory makes that deletion durable too.
+            }
+            disk.forceDirectory(directory);
+        } catch (IOException e) {
+            throw DiskFailure.of("rename", file, e);
+        }
+    }
+
+    /**
+     * Deletes the files that hold only records before a zxid, and those whose snapshot is gone.
+     *
+     * @throws StorageException if a file cannot be deleted
+     */
+    public void purgeBefore(long zxid) {
+        List<Retired> all = list();
+        List<Long> existing = all.isEmpty() ? List.of() : snapshots.zxids();
+        for (Retired file : all) {
+            if (file.lastZxid < zxid || !existing.contains(file.snapshotZxid)) {
+                PurgedFiles.delete(disk, file.path);
+            }
+        }
+    }
+
+    /**
+     * Adds the retired files to the segments of an archive.
+     *
+     * @param live the files of the log, listed before this call so that a concurrent {@link #retire} hides none
+     * @return all segments, oldest first
+     */
+    public List<Segment> segments(List<Segment> live) {
+        List<Segment> retired = visible().stream().map(Retired::segment).toList();
+        List<Segment> all = new ArrayList<>(live);
+        all.removeIf(segment -> retired.stream().anyMatch(other -> other.firstZxid() == segment.firstZxid()));
+        all.addAll(retired);
+        all.sort(Comparator.comparingLong(Segment::firstZxid));
+        return all;
+    }
+
+    /**
+     * Opens one of the {@link #segments}. The reader of a retired file ends with its last committed record.
+     *
+     * @param live the path of the segment if it is not retired
+     * @param open opens a log file, or returns empty if it does not exist
+     */
+    public Optional<SegmentReader> read(Segment segment, Path live, Function<Path, Optional<SegmentReader>> open) {
+        return parse(segment.fingerprint())
+                .map(file -> open.apply(file.path).<SegmentReader>map(all -> new BoundedReader(all, file.lastZxid)))
+                .orElseGet(() -> open.apply(live));
+    }
+
+    /** Adds the paths of the retired files to a map of log files by first zxid. */
+    void addTo(Map<Long, Path> files) {
+        visible().forEach(file -> files.put(file.firstZxid, file.path));
+    }
+
+    private List<Retired> visible() {
+        List<Retired> all = list();
+        List<Long> existing = all.isEmpty() ? List.of() : snapshots.zxids();
+        return all.stream().filter(file -> existing.contains(file.snapshotZxid)).toList();
+    }
+
+    private List<Retired> list() {
+        try {
+            return disk.list(directory).stream()
+                    .flatMap(name -> parse(name).stream())
+                    .sorted(Comparator.comparingLong(Retired::firstZxid))
+                    .toList();
+        } catch (IOException e) {
+            throw DiskFailure.of("list", directory, e);
+        }
+    }
+
+    private Optional<Retired> parse(String name) {
+        Matcher form = NAME.matcher(name);
+        return form.matches()
+                ? Optional.of(new Retired(
+                        directory.resolve(name),
+                        Long.parseLong(form.group(1), HEX),
+                        Long.parseLong(form.group(2), HEX),
+                        Long.parseLong(form.group(3), HEX)))
+                : Optional.empty();
+    }
+}
