@@ -63,7 +63,7 @@ public final class AdminProvider implements ManagementProvider {
             new Setting(
                     "useForwardedFor",
                     "false",
-                    "Takes the client address of snapshot, restore and shed_connections from the header X-Forwarded-For."
+                    "Takes the client address of snapshot, restore, shed_connections and the history from the header X-Forwarded-For."
                             + " Enable it only behind a proxy that overwrites the header.",
                     List.of("IPAuthenticationProvider.usexforwardedfor")),
             new Setting(

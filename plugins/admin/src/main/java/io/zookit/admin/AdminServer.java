@@ -30,7 +30,7 @@ final class AdminServer implements ManagementPlugin {
         this.commands = commands;
         this.guard = guard;
         this.path = path;
-        this.history = new HistoryPages(commands.allowsSnapshots());
+        this.history = new HistoryPages(commands.allowsSnapshots(), commands.isBehindProxy());
     }
 
     @Override

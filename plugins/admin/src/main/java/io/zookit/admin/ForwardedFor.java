@@ -1,10 +1,10 @@
 package io.zookit.admin;
 
-import io.zookit.http.HttpRequest;
 import io.zookit.spi.transport.PeerFacts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -19,9 +19,8 @@ final class ForwardedFor {
      * Returns the client, using the first address in {@code X-Forwarded-For} as its remote address. Returns the direct
      * peer if the header is absent, and empty if the first entry is not an IP address.
      */
-    static Optional<PeerFacts> client(HttpRequest request) {
-        PeerFacts peer = request.client();
-        Optional<String> header = request.header("x-forwarded-for");
+    static Optional<PeerFacts> client(PeerFacts peer, Map<String, String> headers) {
+        Optional<String> header = Optional.ofNullable(headers.get("x-forwarded-for"));
         if (header.isEmpty()) {
             return Optional.of(peer);
         }

@@ -40,14 +40,17 @@ final class HistoryPages implements PluginPages {
     private static final int UNAVAILABLE = 503;
 
     private final boolean enabled;
+    private final boolean behindProxy;
     private volatile @Nullable WatchedServer server;
 
     /**
      * Creates the pages. They are unavailable until {@link #serve} is called.
      *
      * @param enabled whether snapshots may be downloaded
+     * @param behindProxy whether the client address is taken from {@code X-Forwarded-For}
      */
-    HistoryPages(boolean enabled) {
+    HistoryPages(boolean enabled, boolean behindProxy) {
+        this.behindProxy = behindProxy;
         this.enabled = enabled;
     }
 
@@ -91,9 +94,12 @@ final class HistoryPages implements PluginPages {
         if (running == null || state.isEmpty()) {
             return error(UNAVAILABLE, "The server is starting or stopping.");
         }
-        String[] parts = authorization.split(" +", 2);
-        byte[] credentials = parts.length < 2 ? new byte[0] : parts[1].getBytes(StandardCharsets.UTF_8);
-        Clearance clearance = state.get().clearance(request.client(), parts[0], credentials);
+        AdminCaller caller =
+                AdminCaller.of(request.client(), request.headers(), behindProxy).orElse(null);
+        if (caller == null) {
+            return error(UNAUTHORIZED, "Not authenticated.");
+        }
+        Clearance clearance = caller.clearance(state.get());
         if (clearance != Clearance.GRANTED) {
             return clearance == Clearance.DENIED
                     ? error(FORBIDDEN, "History requires all permissions on the root znode.")
@@ -110,7 +116,7 @@ final class HistoryPages implements PluginPages {
                     case "/range" -> history.range();
                     case "/changes" -> history.changes(parameters);
                     case "/znodes" -> history.znodes(parameters);
-                    default -> history.undelete(parameters, request.client(), parts[0], credentials);
+                    default -> history.undelete(parameters, caller.client(), caller.scheme(), caller.credentials());
                 };
         return json(OK, fields, Map.of());
     }

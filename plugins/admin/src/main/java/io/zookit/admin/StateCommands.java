@@ -14,7 +14,6 @@ import io.zookit.spi.metrics.StateAccess;
 import io.zookit.spi.metrics.StoredSnapshot;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.transport.PeerFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -127,11 +126,9 @@ final class StateCommands {
         if (authorization.isEmpty()) {
             return Optional.of(failure(UNAUTHORIZED, command, "Auth info is missing for the command"));
         }
-        String[] parts = authorization.get().split(" +", 2);
-        byte[] credentials = parts.length < 2 ? new byte[0] : parts[1].getBytes(StandardCharsets.UTF_8);
-        Optional<PeerFacts> client = behindProxy ? ForwardedFor.client(request) : Optional.of(request.client());
-        Clearance clearance =
-                client.map(peer -> state.clearance(peer, parts[0], credentials)).orElse(Clearance.UNPROVED);
+        Clearance clearance = AdminCaller.of(request.client(), request.headers(), behindProxy)
+                .map(caller -> caller.clearance(state))
+                .orElse(Clearance.UNPROVED);
         if (clearance != Clearance.GRANTED) {
             return Optional.of(
                     clearance == Clearance.DENIED
@@ -153,6 +150,11 @@ final class StateCommands {
                         TOO_MANY,
                         command,
                         "rate limit exceeded (admin.rateLimiterIntervalInMS); retry in " + waitMillis + " ms"));
+    }
+
+    /** Returns whether the client address is taken from {@code X-Forwarded-For}. */
+    boolean isBehindProxy() {
+        return behindProxy;
     }
 
     /** Returns whether snapshots may be downloaded. */

@@ -36,7 +36,9 @@ class HistoryPagesTest {
 
         @Override
         public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
-            return Clearance.valueOf(scheme);
+            return client.remoteAddress().getAddress().isLoopbackAddress()
+                    ? Clearance.valueOf(scheme)
+                    : Clearance.DENIED;
         }
 
         @Override
@@ -81,18 +83,33 @@ class HistoryPagesTest {
     }
 
     private int status(boolean enabled, Clearance clearance) {
-        HistoryPages pages = new HistoryPages(enabled);
+        return status(new HistoryPages(enabled, false), Map.of("authorization", clearance.name()));
+    }
+
+    private int status(HistoryPages pages, Map<String, String> headers) {
         pages.serve(new Server());
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         return pages.answer(new PageRequest(
                         "GET",
                         "/history/range",
                         Map.of(),
-                        Map.of("authorization", clearance.name()),
+                        headers,
                         new PeerFacts(address, address, List.of()),
                         false,
                         InputStream.nullInputStream()))
                 .status();
+    }
+
+    @Test
+    void behindAProxyTheForwardedAddressIsChecked() {
+        Map<String, String> remote = Map.of("authorization", "GRANTED", "x-forwarded-for", "192.0.2.7");
+        assertEquals(403, status(new HistoryPages(true, true), remote));
+        assertEquals(
+                401,
+                status(new HistoryPages(true, true), Map.of("authorization", "GRANTED", "x-forwarded-for", "unknown")));
+        assertEquals(0, accesses);
+        status(new HistoryPages(true, false), remote);
+        assertEquals(1, accesses);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.zookit.console;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.PeerFacts;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The web session of a logged-in user or a guest. Thread-safe. */
@@ -37,9 +38,9 @@ final class WebSession implements AutoCloseable {
         return user;
     }
 
-    /** Returns the {@code Authorization} header that identifies this visitor to the admin server. */
-    String authorization() {
-        return credentials == null ? "ip" : "digest " + credentials;
+    /** Returns the user's credentials as an {@code Authorization} header, or empty for a visitor without a login. */
+    Optional<String> authorization() {
+        return Optional.ofNullable(credentials).map("digest "::concat);
     }
 
     boolean writes() {

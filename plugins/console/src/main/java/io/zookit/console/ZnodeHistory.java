@@ -5,6 +5,7 @@ import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -29,6 +30,15 @@ final class ZnodeHistory {
     }
 
     private PageAnswer forward(String method, String name, WebSession visitor, PageRequest request) {
+        Map<String, String> headers = new HashMap<>();
+        // The history ignores the ACLs of single znodes, and a visitor without a login is bound by them.
+        headers.put(
+                "authorization",
+                visitor.authorization()
+                        .orElseThrow(() -> new RefusedException(
+                                RefusedException.FORBIDDEN,
+                                "history requires the login of a user with all permissions on the root znode")));
+        headers.compute("x-forwarded-for", (header, absent) -> request.headers().get(header));
         PluginPages api = server.pages().stream()
                 .filter(pages -> pages.path().equals(API))
                 .findFirst()
@@ -38,7 +48,7 @@ final class ZnodeHistory {
                 method,
                 API + "/" + name,
                 request.parameters(),
-                Map.of("authorization", visitor.authorization()),
+                headers,
                 request.client(),
                 request.encrypted(),
                 InputStream.nullInputStream()));

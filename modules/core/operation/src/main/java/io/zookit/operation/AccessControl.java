@@ -2,6 +2,7 @@ package io.zookit.operation;
 
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
+import io.zookit.model.Permissions;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.tree.AclOrder;
 import java.util.ArrayList;
@@ -43,9 +44,12 @@ public final class AccessControl {
         return isOpen(acl) || singleCheck().allows(acl, permission, identities);
     }
 
-    /** Returns whether ACL checks are disabled ({@code skipACL}). */
-    boolean skipsAcls() {
-        return skip;
+    /**
+     * Returns whether a client may drain a server, move the leader or reload the configuration. With {@code skipACL},
+     * every client can change the ACL of the config znode, so only a superuser may.
+     */
+    boolean mayOperate(List<Acl> configAcl, List<Id> identities) {
+        return skip ? isSuper(identities) : allows(configAcl, Permissions.WRITE, identities);
     }
 
     private AccessCheck singleCheck() {

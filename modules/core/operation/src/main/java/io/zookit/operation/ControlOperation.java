@@ -2,7 +2,6 @@ package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
-import io.zookit.model.Permissions;
 import io.zookit.model.ReloadReport;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.Znode;
@@ -42,7 +41,7 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
     public ErrorCode answer(Control request, ReadContext context, JuteWriter reply) {
         Znode config = context.find(ZnodePath.CONFIG);
         Caller caller = context.caller();
-        if (config == null || !context.access().allows(config.acl(), Permissions.WRITE, caller.identities())) {
+        if (config == null || !context.access().mayOperate(config.acl(), caller.identities())) {
             return ErrorCode.NO_AUTH;
         }
         long argument = request.argument();
@@ -50,16 +49,10 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
             case ControlRequest.TRANSFER_LEADERSHIP -> member.transferLeadership(argument, caller);
             case ControlRequest.DRAIN ->
                 argument == 0 || argument == 1 ? member.drain(argument == 1, caller) : ErrorCode.BAD_ARGUMENTS;
-            case ControlRequest.RELOAD -> mayReload(context) ? startReload(argument, caller, reply) : ErrorCode.NO_AUTH;
-            case ControlRequest.RELOAD_RESULT -> mayReload(context) ? writeReport(argument, reply) : ErrorCode.NO_AUTH;
+            case ControlRequest.RELOAD -> startReload(argument, caller, reply);
+            case ControlRequest.RELOAD_RESULT -> writeReport(argument, reply);
             default -> ErrorCode.UNIMPLEMENTED;
         };
-    }
-
-    /** With {@code skipACL}, every client can change the ACL of the config znode, so only a superuser may reload. */
-    private static boolean mayReload(ReadContext context) {
-        return !context.access().skipsAcls()
-                || AccessControl.isSuper(context.caller().identities());
     }
 
     private ErrorCode startReload(long argument, Caller caller, JuteWriter reply) {

@@ -1,0 +1,49 @@
+package io.zookit.admin;
+
+import io.zookit.spi.metrics.Clearance;
+import io.zookit.spi.metrics.StateAccess;
+import io.zookit.spi.transport.PeerFacts;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The caller of an HTTP request for an administrative function. Every such function identifies and authorizes its
+ * caller through this class, so that none is easier to use than another.
+ *
+ * @param client the caller's address, as a trusted proxy reports it if there is one
+ * @param scheme the authentication scheme from the {@code Authorization} header
+ * @param secret the credentials from that header; may be empty
+ */
+record AdminCaller(PeerFacts client, String scheme, String secret) {
+    /**
+     * Identifies the caller. Returns empty if there is no {@code Authorization} header, or if the forwarded address is
+     * invalid.
+     *
+     * @param headers the request's headers, with names in lower case
+     * @param behindProxy whether the client address is taken from {@code X-Forwarded-For}
+     */
+    static Optional<AdminCaller> of(PeerFacts peer, Map<String, String> headers, boolean behindProxy) {
+        String authorization = headers.get("authorization");
+        if (authorization == null) {
+            return Optional.empty();
+        }
+        String[] parts = authorization.split(" +", 2);
+        Optional<PeerFacts> client = behindProxy ? ForwardedFor.client(peer, headers) : Optional.of(peer);
+        return client.map(found -> new AdminCaller(found, parts[0], parts.length < 2 ? "" : parts[1]));
+    }
+
+    byte[] credentials() {
+        return secret.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Checks whether the caller has all permissions on the root znode. */
+    Clearance clearance(StateAccess state) {
+        return state.clearance(client, scheme, credentials());
+    }
+
+    @Override
+    public String toString() {
+        return scheme + " caller at " + client.remoteAddress();
+    }
+}
