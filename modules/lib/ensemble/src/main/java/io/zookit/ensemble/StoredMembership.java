@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -149,7 +150,7 @@ public final class StoredMembership {
                 @Override
                 public void end(@Nullable Long digest) {}
             });
-            return found.get();
+            return Objects.requireNonNullElse(found.get(), logged);
         } catch (CorruptStorageException | MembershipFormatException e) {
             LOG.warn(
                     "Cannot read the membership in the snapshot at zxid {} ({}); using the one in the log",
