@@ -105,6 +105,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The heap of {{ $labels.instance }} is nearly full."
+      - alert: ZooKeeperQuorumCertificateExpired
+        expr: 'quorum_certificate_days_left < 0'
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "The quorum certificate of {{ $labels.instance }} has expired, so it cannot rejoin after an election."
       - alert: ZooKeeperCertificateEnds
         expr: 'certificate_days_left < 10'
         for: 1h

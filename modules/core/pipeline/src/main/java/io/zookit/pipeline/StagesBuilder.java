@@ -1,5 +1,6 @@
 package io.zookit.pipeline;
 
+import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -271,7 +272,7 @@ final class StagesBuilder {
                 parts.threads().apply("auth"));
         controller = ensemble == null
                 ? null
-                : new MemberController(server.role(), ensemble, this::connections, replies, tasks);
+                : new MemberController(server.role(), ensemble, this::connections, replies, tasks, attributes);
         reloads = new ReloadRequests(parts.threads().apply("reload"), parts.random());
         decode = new DecodeStage(
                 ring.ring(),
@@ -309,6 +310,7 @@ final class StagesBuilder {
         log = new LogStage(parts.storage().log(), parts.consensus(), clock, statistics, records);
         commit = new CommitStage(executor::schedule, recovered.lastZxid());
         digests = new DigestLog(options.digest(), recovered.inStep());
+        digests.onDifference(difference -> DigestReports.publish(attributes, difference));
         snapshots = new Snapshots(
                 server,
                 diskSpace,

@@ -83,6 +83,7 @@ public final class PluginPort implements AutoCloseable {
             context.measure("outstanding_tls_handshake", () -> metric(TlsPolicy::handshakes));
             context.measure("unsuccessful_handshake", () -> metric(TlsPolicy::failedHandshakes));
             context.measure("certificate_days_left", () -> metric(TlsPolicy::certificateDays));
+            context.measure("certificate_renewal_days_left", () -> metric(TlsPolicy::renewalDays));
         }
     }
 

@@ -107,6 +107,11 @@ final class TlsPolicy {
         return plaintext.sum();
     }
 
+    /** Returns the days until the certificate is due for renewal, or NaN without TLS. */
+    double renewalDays() {
+        return tls == null ? Double.NaN : tls.renewalDays();
+    }
+
     /** Returns the days until the certificate expires, or NaN without TLS. */
     double certificateDays() {
         return tls == null ? Double.NaN : tls.certificateDays();

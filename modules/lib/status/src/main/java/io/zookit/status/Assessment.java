@@ -116,6 +116,39 @@ final class Assessment {
         return seen.report().number(Field.EPOCH) == null || epoch(seen) == epoch(leader);
     }
 
+    private boolean isInDigestMajority(Observation seen) {
+        Long id = seen.id();
+        return id != null && leader != null && leader.report().peer(id, PeerField.DIGEST_MAJORITY) != null;
+    }
+
+    private boolean hasDiverged(Observation seen) {
+        boolean mismatch = "mismatch".equals(seen.report().text(Field.DIGEST));
+        if (observations.stream().noneMatch(this::isInDigestMajority)) {
+            return mismatch;
+        }
+        return seen.serves() && !isInDigestMajority(seen) && (isVoter(seen) || !mismatch);
+    }
+
+    /**
+     * Returns whether the ensemble has a quorum although too few voters have responded: a write has completed, or the
+     * leader is connected to enough of the silent ones.
+     */
+    private boolean hasSlowQuorum(List<Member> members) {
+        if (members.stream().anyMatch(member -> "completed".equals(member.report().text(Field.WRITE)))) {
+            return true;
+        }
+        return faultTolerance(members, member -> member.inQuorum() || isSlow(member))
+                .isPresent();
+    }
+
+    private boolean isSlow(Member member) {
+        Long id = member.id();
+        return id != null
+                && leader != null
+                && member.state() == MemberState.UNREACHABLE
+                && "true".equals(leader.report().peer(id, PeerField.CONNECTED));
+    }
+
     private Member member(Observation seen) {
         boolean outside =
                 config != null && seen.id() != null && !config.servers().containsKey(seen.id());
@@ -128,6 +161,7 @@ final class Assessment {
                 seen.equals(leader),
                 isInQuorum(seen),
                 leader == null ? null : lag(seen, leader).orElse(null),
+                hasDiverged(seen),
                 seen.report());
     }
 
@@ -152,26 +186,47 @@ final class Assessment {
     EnsembleStatus status(long timeMillis) {
         List<Member> members = observations.stream().map(this::member).toList();
         OptionalInt tolerance = faultTolerance(members, Member::inQuorum);
-        if (tolerance.isPresent()) {
-            tolerance = OptionalInt.of(faultTolerance(members, member -> member.inQuorum() && !isUndersized(member))
+        boolean stalled = tolerance.isPresent()
+                && faultTolerance(members, member -> member.inQuorum() && !Findings.isStalled(member))
+                        .isEmpty();
+        if (stalled) {
+            tolerance = OptionalInt.empty();
+        } else if (tolerance.isPresent()) {
+            tolerance = OptionalInt.of(faultTolerance(
+                            members, member -> member.inQuorum() && !isUndersized(member) && Findings.isReliable(member))
                     .orElse(0));
+        } else if (health(members, tolerance, List.of()) == Health.UNAVAILABLE && hasSlowQuorum(members)) {
+            tolerance = OptionalInt.of(0);
         }
         List<String> problems = new ArrayList<>();
-        members.forEach(member -> problems.addAll(Findings.of(member, leader != null, isUndersized(member))));
+        members.forEach(member ->
+                problems.addAll(Findings.of(member, leader != null, isUndersized(member), isSlow(member))));
+        if (isDigestUndecided(members)) {
+            problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
+        }
         if (config == null && members.size() == 1 && observations.get(0).hasRole("leader")) {
             problems.add("The membership could not be read. Specify the addresses of all members.");
         }
-        Health health = health(members, tolerance, problems);
+        Health health = stalled ? Health.UNAVAILABLE : health(members, tolerance, problems);
         return new EnsembleStatus(
                 timeMillis,
                 health,
-                summary(health, members, tolerance),
+                stalled
+                        ? "No write can complete: too many transaction logs are stalled."
+                        : summary(health, members, tolerance),
                 self,
                 config,
                 tolerance.isPresent() ? tolerance.getAsInt() : null,
                 List.copyOf(problems),
                 members,
                 ElectionMerge.of(observations, leader != null));
+    }
+
+    private boolean isDigestUndecided(List<Member> members) {
+        return leader != null
+                && members.stream().anyMatch(Member::diverged)
+                && faultTolerance(members, member -> member.inQuorum() && !member.diverged())
+                        .isEmpty();
     }
 
     private Health health(List<Member> members, OptionalInt tolerance, List<String> problems) {

@@ -39,7 +39,7 @@ public record EnsembleStatus(
         HEALTHY,
         /** The ensemble has a quorum, but there are problems. */
         DEGRADED,
-        /** The reachable members have no leader with a quorum. */
+        /** The reachable members have no leader with a quorum that can commit. */
         UNAVAILABLE,
         /** Too few members could be queried to decide. */
         UNKNOWN;
@@ -59,6 +59,8 @@ public record EnsembleStatus(
      * @param leads whether this is the current leader, or a standalone server
      * @param inQuorum whether the member serves under the current leader
      * @param lag the number of transactions by which it is behind the leader, or {@code null} if that is not known
+     * @param diverged whether the member's data is known to differ from that of a majority of the voters or, if no
+     *     majority agrees, from the leader's
      * @param report the fields that the member has reported
      */
     public record Member(
@@ -70,6 +72,7 @@ public record EnsembleStatus(
             boolean leads,
             boolean inQuorum,
             @Nullable Long lag,
+            boolean diverged,
             MemberStatus report) {
         /** Returns whether the member has been drained of clients. */
         public boolean draining() {
@@ -152,6 +155,10 @@ public record EnsembleStatus(
         fields.put("heap_limit_bytes", report.number(Field.HEAP_LIMIT_BYTES));
         fields.put("disk_headroom_bytes", report.number(Field.DISK_HEADROOM_BYTES));
         fields.put("digest", report.text(Field.DIGEST));
+        fields.put("diverged", member.diverged());
+        fields.put("write", report.text(Field.WRITE));
+        fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
+        fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));
         return fields;
     }
 

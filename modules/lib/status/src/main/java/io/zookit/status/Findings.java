@@ -1,5 +1,7 @@
 package io.zookit.status;
 
+import java.util.Optional;
+import java.time.Duration;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
 import java.util.ArrayList;
@@ -13,9 +15,50 @@ final class Findings {
     /** The heap is reported as nearly full when the headroom is less than the limit divided by this number. */
     private static final int HEAP_HEADROOM_DIVISOR = 10;
 
+    /** The default {@code syncLimit}. A log that is stalled for less time is treated as slow. */
+    private static final long STALLED_MILLIS = 10_000;
+
     private Findings() {}
 
-    static List<String> of(Member member, boolean hasLeader, boolean undersized) {
+    /** Returns whether a member can no longer acknowledge transactions. */
+    static boolean isStalled(Member member) {
+        return Objects.requireNonNullElse(member.report().number(Field.LOG_STALL_MILLIS), 0L) >= STALLED_MILLIS;
+    }
+
+    /** Returns whether a serving member could rejoin after another one's failure, and commit writes to correct data. */
+    static boolean isReliable(Member member) {
+        MemberStatus report = member.report();
+        return !member.diverged()
+                && !"timed_out".equals(report.text(Field.WRITE))
+                && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
+                && !isUsedUp(report, Field.DISK_HEADROOM_BYTES)
+                && !isUsedUp(report, Field.QUORUM_CERTIFICATE_SECONDS);
+    }
+
+    private static boolean isUsedUp(MemberStatus report, Field field) {
+        Long left = report.number(field);
+        return left != null && left <= 0;
+    }
+
+    private static Optional<String> certificate(MemberStatus report) {
+        Long left = report.number(Field.CERTIFICATE_SECONDS);
+        if (isUsedUp(report, Field.QUORUM_CERTIFICATE_SECONDS)) {
+            return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
+        }
+        if (isUsedUp(report, Field.CERTIFICATE_SECONDS)) {
+            return Optional.of("has an expired certificate, so new TLS connections fail");
+        }
+        if (left == null || !isUsedUp(report, Field.RENEWAL_SECONDS)) {
+            return Optional.empty();
+        }
+        Duration time = Duration.ofSeconds(left);
+        return Optional.of("has a certificate that expires in "
+                + (time.toDays() > 1
+                        ? time.toDays() + " days"
+                        : time.toHours() > 1 ? time.toHours() + " hours" : time.toMinutes() + " min"));
+    }
+
+    static List<String> of(Member member, boolean hasLeader, boolean undersized, boolean slow) {
         MemberStatus report = member.report();
         List<String> found = new ArrayList<>();
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
@@ -31,11 +74,18 @@ final class Findings {
             }
             case LEADERLESS -> found.add("is running but has no leader");
             case UNKNOWN -> found.add("cannot be queried" + detail);
-            case STARTING, DOWN, UNREACHABLE -> found.add("is " + member.state().text() + detail);
+            case STARTING, DOWN, UNREACHABLE -> found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
         }
-        if ("mismatch".equals(report.text(Field.DIGEST))) {
-            found.add("has a digest mismatch: its data differs from the leader's");
+        if (member.diverged()) {
+            found.add("has a digest mismatch: its data differs from "
+                    + ("mismatch".equals(report.text(Field.DIGEST)) ? "the leader's" : "that of most voters"));
+        } else if ("mismatch".equals(report.text(Field.DIGEST))) {
+            found.add("differs from the leader, which has diverged");
         }
+        if ("timed_out".equals(report.text(Field.WRITE))) {
+            found.add("did not complete a write in time");
+        }
+        certificate(report).ifPresent(found::add);
         long stall = Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L);
         if (stall > 0) {
             found.add("has a transaction log that has made no progress for " + stall + " ms");

@@ -55,6 +55,14 @@ public final class MemberStatus {
         DIGEST,
         /** The time for which the transaction log has made no progress. */
         LOG_STALL_MILLIS,
+        /** The time until the first of the member's certificates expires; negative after that. */
+        CERTIFICATE_SECONDS,
+        /** The same for the certificate that the member needs to connect to other members. */
+        QUORUM_CERTIFICATE_SECONDS,
+        /** The time until a certificate is due for renewal; negative after that. */
+        RENEWAL_SECONDS,
+        /** {@code completed} or {@code timed_out}: the result of a {@link WriteCheck}. Set by the collector. */
+        WRITE,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
         TRANSFER;
 
@@ -72,7 +80,9 @@ public final class MemberStatus {
         /** The bound address of the TLS-only client port. */
         SECURE_ADDRESS,
         /** Present if the peer is a voter whose data limit was already exceeded when it joined. */
-        UNDERSIZED;
+        UNDERSIZED,
+        /** Present if the peer is one of a majority of voters whose digests equal one another and not the leader's. */
+        DIGEST_MAJORITY;
 
         private String key(long id) {
             return "peer." + id + "." + name().toLowerCase(Locale.ROOT);

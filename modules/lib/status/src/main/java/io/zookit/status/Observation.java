@@ -42,6 +42,15 @@ record Observation(
         return new Observation(member, address, state, detail, report);
     }
 
+    Observation withWrite(WriteCheck.Result result) {
+        if (result == WriteCheck.Result.NOT_CHECKED || !serves()) {
+            return this;
+        }
+        String text = result == WriteCheck.Result.COMPLETED ? "completed" : "timed_out";
+        return new Observation(
+                id, address, state, detail, report.toBuilder().set(Field.WRITE, text).build());
+    }
+
     boolean responded() {
         return report.text(Field.STATE) != null;
     }

@@ -52,7 +52,12 @@ public final class StatusCollector {
 
     /** Collects the status from outside the ensemble, starting at one or more client addresses. */
     public EnsembleStatus collect(List<Endpoint> servers) throws InterruptedException {
-        return complete(tasks.map(servers, this::observe, StatusCollector::late), null);
+        return collect(servers, WriteCheck.NONE);
+    }
+
+    /** Like {@link #collect(List)}, and also tests a write through each serving member. */
+    public EnsembleStatus collect(List<Endpoint> servers, WriteCheck writes) throws InterruptedException {
+        return complete(tasks.map(servers, this::observe, StatusCollector::late), null, writes);
     }
 
     /**
@@ -68,10 +73,10 @@ public final class StatusCollector {
                 .map(members -> id == null ? null : members.servers().get(id))
                 .map(line -> line.reachable(address))
                 .orElse(address);
-        return complete(List.of(Observation.of(reachable, own, null)), local);
+        return complete(List.of(Observation.of(reachable, own, null)), local, WriteCheck.NONE);
     }
 
-    private EnsembleStatus complete(List<Observation> given, @Nullable Supplier<MemberStatus> local)
+    private EnsembleStatus complete(List<Observation> given, @Nullable Supplier<MemberStatus> local, WriteCheck writes)
             throws InterruptedException {
         List<Observation> all = new ArrayList<>(given);
         Long self = local == null ? null : given.get(0).id();
@@ -92,9 +97,11 @@ public final class StatusCollector {
                     member -> discover(member, usualPort, taken),
                     member -> late(book.find(member).orElse(null)).withId(member.id())));
         }
+        Map<Endpoint, WriteCheck.Result> written = checkWrites(all, writes);
         // If a probe has timed out, query the responding members again: an election may have begun or ended during the
         // wait.
-        if (all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
+        // A write also updates the digest comparison.
+        if (!written.isEmpty() || all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
             refresh(all, Observation::responded, self, local);
         }
         // Query lagging members again. Under load, a member that was queried before its leader appears to lag; querying
@@ -107,7 +114,26 @@ public final class StatusCollector {
                     self,
                     local);
         }
+        all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
         return new Assessment(adoptConfig(all), all, self).status(wallMillis.getAsLong());
+    }
+
+    /** Returns the results of the members that could be checked. */
+    private Map<Endpoint, WriteCheck.Result> checkWrites(List<Observation> all, WriteCheck writes)
+            throws InterruptedException {
+        List<Endpoint> serving = all.stream()
+                .filter(seen -> writes != WriteCheck.NONE && seen.serves())
+                .map(seen -> Objects.requireNonNull(seen.address()))
+                .distinct()
+                .toList();
+        List<WriteCheck.Result> results = tasks.map(serving, writes::check, server -> WriteCheck.Result.TIMED_OUT);
+        Map<Endpoint, WriteCheck.Result> written = new HashMap<>();
+        for (int i = 0; i < serving.size(); i++) {
+            if (results.get(i) != WriteCheck.Result.NOT_CHECKED) {
+                written.put(serving.get(i), results.get(i));
+            }
+        }
+        return written;
     }
 
     /** Adopts the leader's membership, or else the newest one that was reported. */

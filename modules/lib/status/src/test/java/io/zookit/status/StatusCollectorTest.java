@@ -118,6 +118,57 @@ class StatusCollectorTest {
                 status.problems());
     }
 
+    @Test
+    void expiredAndExpiringCertificatesAreReported() throws InterruptedException {
+        healthy();
+        zookit("zk1:2181", serving(1, "follower").set(Field.CERTIFICATE_SECONDS, 3 * 86_400).set(Field.RENEWAL_SECONDS, -1));
+        assertEquals(List.of("Server 1 has a certificate that expires in 3 days."), collect("zk1").problems());
+        assertEquals(1, collect("zk1").faultTolerance());
+        zookit("zk1:2181", serving(1, "follower").set(Field.QUORUM_CERTIFICATE_SECONDS, -1));
+        assertEquals(Health.DEGRADED, collect("zk1").health());
+        assertEquals(0, collect("zk1").faultTolerance());
+    }
+
+    @Test
+    void aMemberThatCannotCompleteAWriteDoesNotCount() throws InterruptedException {
+        healthy();
+        EnsembleStatus status = collector.collect(
+                Endpoint.parseAll("zk1"),
+                server -> server.host().equals("zk3") ? WriteCheck.Result.TIMED_OUT : WriteCheck.Result.COMPLETED);
+        assertEquals(List.of("Server 3 did not complete a write in time."), status.problems());
+        assertEquals(0, status.faultTolerance());
+    }
+
+    @Test
+    void slowLogsDegradeAndAStalledQuorumIsUnavailable() throws InterruptedException {
+        healthy();
+        zookit("zk1:2181", serving(1, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
+        zookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 3_000));
+        assertEquals(Health.DEGRADED, collect("zk1").health());
+        zookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
+        assertEquals(Health.UNAVAILABLE, collect("zk1").health());
+    }
+
+    @Test
+    void silentFollowersThatTheLeaderIsConnectedToAreOnlySlow() throws InterruptedException {
+        network.lostHosts.addAll(List.of("zk1", "zk3"));
+        zookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, true));
+        assertEquals(Health.DEGRADED, collect("zk2").health());
+        assertEquals(0, collect("zk2").faultTolerance());
+        zookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, false));
+        assertEquals(Health.UNAVAILABLE, collect("zk2").health());
+    }
+
+    @Test
+    void theLeaderHasDivergedOnlyIfAMajorityAgreesAgainstIt() throws InterruptedException {
+        healthy();
+        zookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch"));
+        zookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, "mismatch"));
+        assertEquals(List.of(true, false, true), collect("zk1").members().stream().map(EnsembleStatus.Member::diverged).toList());
+        zookit("zk2:2181", serving(2, "leader").peer(1, PeerField.DIGEST_MAJORITY, true).peer(3, PeerField.DIGEST_MAJORITY, true));
+        assertEquals(List.of(false, true, false), collect("zk1").members().stream().map(EnsembleStatus.Member::diverged).toList());
+    }
+
     private EnsembleStatus collect(String servers) throws InterruptedException {
         return collector.collect(Endpoint.parseAll(servers));
     }

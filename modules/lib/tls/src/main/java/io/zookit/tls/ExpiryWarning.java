@@ -21,10 +21,7 @@ final class ExpiryWarning {
     Optional<String> at(long wallMillis, X509Certificate certificate) {
         Instant now = Instant.ofEpochMilli(wallMillis);
         Instant end = certificate.getNotAfter().toInstant();
-        Duration share =
-                Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(SHARE_OF_LIFE);
-        Instant first = end.minus(share.compareTo(EARLIEST) < 0 ? share : EARLIEST);
-        if (now.isBefore(first) || now.isBefore(next)) {
+        if (now.isBefore(renewalDue(certificate)) || now.isBefore(next)) {
             return Optional.empty();
         }
         next = now.plus(PAUSE);
@@ -36,6 +33,14 @@ final class ExpiryWarning {
                                 + ": clients reject this server. Replace the certificate; no restart is needed."
                         : whose + " expires in " + left(Duration.between(now, end)) + ", " + end
                                 + ". Replace the certificate; no restart is needed.");
+    }
+
+    /** Returns when the warnings for a certificate start. */
+    static Instant renewalDue(X509Certificate certificate) {
+        Instant end = certificate.getNotAfter().toInstant();
+        Duration share =
+                Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(SHARE_OF_LIFE);
+        return end.minus(share.compareTo(EARLIEST) < 0 ? share : EARLIEST);
     }
 
     private static String left(Duration time) {

@@ -100,6 +100,16 @@ public final class PeerTls {
         return new PeerTls(ServerTls.open(settings, clock, PREFIX), settings, names);
     }
 
+    /** See {@link ServerTls#certificateDays}. */
+    public double certificateDays() {
+        return files.certificateDays();
+    }
+
+    /** See {@link ServerTls#renewalDays}. */
+    public double renewalDays() {
+        return files.renewalDays();
+    }
+
     /** Reloads changed files; see {@link ServerTls#refresh}. */
     public void refresh() {
         files.refresh();

@@ -264,6 +264,13 @@ public final class ServerTls {
                 .orElse(Double.NaN);
     }
 
+    /** Returns the fractional days until the warnings about the expiry start: negative after that, NaN if unknown. */
+    public double renewalDays() {
+        return current.certificate()
+                .map(own -> (ExpiryWarning.renewalDue(own).toEpochMilli() - clock.wallMillis()) / MILLIS_PER_DAY)
+                .orElse(Double.NaN);
+    }
+
     /**
      * Reloads the files if they have changed and are usable, and warns of an expiring certificate. Performs file I/O.
      * Call periodically.

@@ -1,5 +1,8 @@
 package io.zookit.cli;
 
+import java.util.function.Consumer;
+import io.zookit.client.Change;
+import io.zookit.status.WriteCheck;
 import io.zookit.backup.Connection;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
@@ -45,6 +48,7 @@ final class EnsembleAccess {
     private final Duration lookupLifetime;
     private final StatusCollector collector;
     private final Map<Endpoint, Lookup> lookups = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Long> writtenNanos = new ConcurrentHashMap<>();
 
     private record Lookup(long nanos, Optional<MembershipLookup.Identity> result) {}
 
@@ -78,6 +82,32 @@ final class EnsembleAccess {
 
     EnsembleStatus status() throws InterruptedException {
         return collector.collect(servers);
+    }
+
+    /** Returns the status after a test write through each serving member. */
+    EnsembleStatus statusAfterWrites() throws InterruptedException {
+        return collector.collect(servers, this::checkWrite);
+    }
+
+    /** Commits a transaction that changes nothing. A success is not tested again for the lifetime of a lookup. */
+    private WriteCheck.Result checkWrite(Endpoint server) {
+        Long last = writtenNanos.get(server);
+        if (last != null && System.nanoTime() - last < lookupLifetime.toNanos()) {
+            return WriteCheck.Result.NOT_CHECKED;
+        }
+        CompletableFuture<WriteCheck.Result> result = new CompletableFuture<>();
+        try (Client client = connect(List.of(server), why -> result.complete(WriteCheck.Result.NOT_CHECKED))) {
+            var unused = client.multi(List.of(new Change.Check(ZnodePath.ZOOKEEPER, Client.ANY_VERSION)))
+                    .whenComplete((done, failure) ->
+                            result.complete(failure == null ? WriteCheck.Result.COMPLETED : WriteCheck.Result.NOT_CHECKED));
+            WriteCheck.Result found = result.completeOnTimeout(
+                            WriteCheck.Result.TIMED_OUT, 2L * probeMillis, TimeUnit.MILLISECONDS)
+                    .join();
+            if (found == WriteCheck.Result.COMPLETED) {
+                writtenNanos.put(server, System.nanoTime());
+            }
+            return found;
+        }
     }
 
     /** Returns the status, including a server that is not a member yet. */
@@ -116,11 +146,16 @@ final class EnsembleAccess {
 
     /** Starts to open an administrative session with one of the servers, with the user's credentials. */
     Client connect(List<Endpoint> candidates) {
+        return connect(candidates, why -> {});
+    }
+
+    private Client connect(List<Endpoint> candidates, Consumer<String> rejected) {
         Map<String, String> properties = new HashMap<>(connection.properties());
         properties.put(ClientOptions.ADMINISTRATIVE, "true");
         String connectString = candidates.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         Client client = Client.connect(ClientOptions.of(connectString)
                 .withSessionTimeout(SESSION_TIMEOUT)
+.withTroubleListener(rejected)
                 .withProperties(properties));
         for (Connection.Credentials each : connection.credentials()) {
             // Do not wait for the result. Rejected credentials end the session, so the next request reports the
@@ -180,7 +215,8 @@ final class EnsembleAccess {
                     case NO_AUTH ->
                         "Permission denied: this command requires write permission on " + ZnodePath.CONFIG
                                 + ", like reconfig. Authenticate as the superuser with --auth digest:super:PASSWORD or "
-                                + ServerOptions.ENVIRONMENT + ".";
+                                + ServerOptions.ENVIRONMENT
+                                + ". If zoo.cfg defines no superuser, see \"Credentials\" in docs/runbook.md.";
                     case AUTH_FAILED -> "Authentication failed: the server rejected the credentials.";
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
                         "The server requires authentication. Provide credentials for a scheme in its enforce.auth.schemes.";

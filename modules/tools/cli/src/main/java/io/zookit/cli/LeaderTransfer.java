@@ -16,14 +16,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests a leader transfer and waits for its result. */
 record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
-    /** Returns the voter that is best suited as the next leader: not drained, and with the least lag. */
+    /** Returns the voter that is best suited as the next leader: not drained or diverged, and with the least lag. */
     static Optional<Long> successor(EnsembleStatus status) {
         return status.members().stream()
                 .filter(member -> member.voter() && member.inQuorum() && !member.leads() && !member.draining())
+                .filter(member -> !member.diverged())
                 // Prefer a member that is known to support transfers.
                 .min(Comparator.comparing((Member member) -> member.report().text(Field.DRAINING) == null)
+                        .thenComparing(member -> member.report().text(Field.DIGEST) == null)
                         .thenComparing(member -> Objects.requireNonNullElse(member.lag(), Long.MAX_VALUE)))
                 .map(Member::id);
+    }
+
+    /** Returns whether an election could make a diverged member the leader in place of the current one. */
+    static boolean electionIsRisky(EnsembleStatus status) {
+        return status.members().stream().anyMatch(member -> member.voter() && member.diverged() && !member.leads());
     }
 
     /** Returns the address of a member, and refuses to continue unless it accepts administrative requests there. */
@@ -49,7 +56,7 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
         if (!next.voter()) {
             throw refusal("Server " + target + " is not a voter and cannot lead.");
         }
-        if (!next.inQuorum() || next.draining()) {
+        if (!next.inQuorum() || next.draining() || next.diverged()) {
             throw refusal("Server " + target + " cannot lead now. " + String.join(" ", before.problems()));
         }
         try (Client client = ensemble.connect(List.of(controlAddress(leader)))) {
@@ -90,6 +97,7 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
                 .map(result -> switch (result) {
                     case "not_leader" -> "the leader changed in the meantime.";
                     case "target_unavailable" -> "it is not synchronized with the leader.";
+                    case "target_diverged" -> "it has a digest mismatch.";
                     case "busy" -> "another transfer or a membership change is in progress.";
                     case "timed_out" -> "it did not catch up with the leader in time.";
                     case "unsupported" -> "it runs a version that does not support leader transfer.";

@@ -83,6 +83,10 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     void remove(long id) throws InterruptedException {
         EnsembleStatus status = ensemble.status();
         line(status, id);
+        if (!force && status.member(id).filter(Member::leads).isPresent() && LeaderTransfer.electionIsRisky(status)) {
+            throw refusal("Refusing to remove the leader, because a diverged member could succeed it. "
+                    + EnsembleCommand.describe(status) + " Run move-leader first.");
+        }
         finish(apply(status, config(status).without(id), "Removed server " + id + ". Stop it if it is still running."));
     }
 

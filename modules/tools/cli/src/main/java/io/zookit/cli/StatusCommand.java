@@ -35,6 +35,9 @@ final class StatusCommand extends EnsembleCommand {
     @Option(names = "--json", description = "Print one JSON object; with --watch, one on each line.")
     private boolean json;
 
+    @Option(names = "--no-write-check", description = "Do not test each member with a transaction that changes nothing.")
+    private boolean noWrite;
+
     @Option(names = "--watch", description = "Repeat until interrupted.")
     private boolean watch;
 
@@ -56,7 +59,7 @@ final class StatusCommand extends EnsembleCommand {
         boolean redraws = watch && main().properties().containsKey("zookit.screen");
         PrintWriter out = out();
         while (true) {
-            EnsembleStatus status = ensemble.status();
+            EnsembleStatus status = noWrite ? ensemble.status() : ensemble.statusAfterWrites();
             if (json) {
                 out.println(JsonWriter.text(status.fields(), JsonWriter.Style.ASCII));
             } else {

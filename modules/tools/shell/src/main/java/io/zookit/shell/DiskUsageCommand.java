@@ -25,6 +25,8 @@ final class DiskUsageCommand extends ExtendedCommand {
     @Option(names = "-n", paramLabel = "count", description = "List the largest znodes instead.")
     int largest;
 
+    private long unreadable;
+
     /** The totals of one subtree. */
     private static final class Totals {
         private final String path;
@@ -44,8 +46,21 @@ final class DiskUsageCommand extends ExtendedCommand {
                 shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.NONE);
         if (largest > 0) {
             printLargest(shell, walk);
-            return;
+        } else {
+            printTotals(shell, walk);
         }
+        if (unreadable > 0) {
+            throw CommandException.failed("The sizes are incomplete: " + unreadable
+                    + " znodes and their descendants could not be read. Authenticate with ZK_AUTH or addauth.");
+        }
+    }
+
+    private void countError(Shell shell, SubtreeWalk.Node node) {
+        unreadable += node.error() == null ? 0 : 1;
+        printError(shell, node);
+    }
+
+    private void printTotals(Shell shell, SubtreeWalk walk) {
         List<Totals> all = new ArrayList<>();
         List<Totals> above = new ArrayList<>();
         while (walk.hasNext()) {
@@ -60,7 +75,7 @@ final class DiskUsageCommand extends ExtendedCommand {
                 sum.znodes++;
                 sum.bytes += length(node.stat());
             }
-            printError(shell, node);
+            countError(shell, node);
         }
         all.sort(Comparator.<Totals>comparingInt(sum -> sum.depth)
                 .reversed()
@@ -79,7 +94,7 @@ final class DiskUsageCommand extends ExtendedCommand {
             if (most.size() > largest) {
                 most.remove();
             }
-            printError(shell, node);
+            countError(shell, node);
         }
         most.stream()
                 .sorted(Comparator.comparingLong(sum -> -sum.bytes))

@@ -46,6 +46,7 @@ public final class Main {
               -waitforconnection                          ignored: commands always wait for the connection
               -h, --help                                  print this help
 
+            ZK_AUTH=SCHEME:SECRET authenticates the session with -server, like addauth.
             CLIENT_JVMFLAGS passes options to Java. Exit codes: 0 success, 1 failure, 127 unknown command.
             """;
 
@@ -102,7 +103,8 @@ public final class Main {
                 terminal,
                 terminal && !environment.containsKey("NO_COLOR"),
                 environment.getOrDefault("VISUAL", environment.getOrDefault("EDITOR", windows ? "notepad" : "vi")),
-                home == null ? null : Path.of(home, ".zkcli_history"));
+                home == null ? null : Path.of(home, ".zkcli_history"),
+environment.getOrDefault("ZK_AUTH", ""));
     }
 
     /** @param properties the system properties, which configure TLS and SASL */

@@ -10,9 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param colour whether to use colors
  * @param editor the command that edits a file
  * @param history the history file, or {@code null} for none
+ * @param credentials the value of {@code ZK_AUTH}, {@code SCHEME:SECRET}, or an empty string for none
  */
 record Settings(
         boolean terminal,
         boolean colour,
         String editor,
-        @Nullable Path history) {}
+        @Nullable Path history,
+        String credentials) {
+    /** Creates settings without credentials. */
+    Settings(boolean terminal, boolean colour, String editor, @Nullable Path history) {
+        this(terminal, colour, editor, history, "");
+    }
+}

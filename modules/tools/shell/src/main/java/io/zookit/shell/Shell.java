@@ -1,5 +1,6 @@
 package io.zookit.shell;
 
+import java.nio.charset.StandardCharsets;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
@@ -328,6 +329,24 @@ final class Shell implements AutoCloseable {
         state = SessionState.CONNECTING;
         client = Client.connect(
                 options.withServers(where).withStateListener(this::changed).withTroubleListener(this::warn));
+        // The credentials were meant for the servers on the command line, so the connect command does not send them
+        // to others.
+        if (where.equals(options.servers())) {
+            authenticate(client);
+        }
+    }
+
+    private void authenticate(Client session) {
+        String credentials = settings.credentials();
+        int colon = credentials.indexOf(':');
+        if (colon > 0) {
+            // Rejected credentials end the session, so the next request reports the failure.
+            var unused = session.authenticate(
+                    credentials.substring(0, colon),
+                    credentials.substring(colon + 1).getBytes(StandardCharsets.UTF_8));
+        } else if (!credentials.isEmpty()) {
+            throw new IllegalArgumentException("ZK_AUTH: expected SCHEME:SECRET, such as digest:USER:PASSWORD");
+        }
     }
 
     void disconnect() {

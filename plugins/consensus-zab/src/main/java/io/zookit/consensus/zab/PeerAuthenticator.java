@@ -63,6 +63,13 @@ final class PeerAuthenticator {
     static PeerAuthenticator of(PluginContext context, PeerAddresses peerAddresses, int answerMillis) {
         PeerAuthSettings settings = PeerAuthSettings.read(context.settings());
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
+        if (tls != null) {
+            context.measure("certificate_days_left", tls::certificateDays);
+            context.measure("certificate_renewal_days_left", tls::renewalDays);
+            if (settings.dialsByTls()) {
+                context.measure("quorum_certificate_days_left", tls::certificateDays);
+            }
+        }
         return new PeerAuthenticator(
                 settings,
                 peerAddresses,

@@ -117,6 +117,11 @@ final class Encryption implements Executor {
         return rejected.sum();
     }
 
+    /** Returns the number of days until the server certificate is due for renewal. */
+    double renewalDays() {
+        return tls.renewalDays();
+    }
+
     /** Returns the number of days until the server certificate expires. */
     double certificateDays() {
         return tls.certificateDays();

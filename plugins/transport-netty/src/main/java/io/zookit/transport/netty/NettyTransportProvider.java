@@ -40,6 +40,7 @@ public final class NettyTransportProvider implements TransportProvider {
         context.measure("unsuccessful_handshake", () -> transport.tlsMetric(Encryption::failedHandshakes));
         context.measure("tls_handshake_exceeded", () -> transport.tlsMetric(Encryption::rejectedHandshakes));
         context.measure("certificate_days_left", () -> transport.tlsMetric(Encryption::certificateDays));
+        context.measure("certificate_renewal_days_left", () -> transport.tlsMetric(Encryption::renewalDays));
         return transport;
     }
 }

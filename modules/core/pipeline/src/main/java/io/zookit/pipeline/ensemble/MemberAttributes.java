@@ -37,6 +37,11 @@ public final class MemberAttributes {
         }
     }
 
+    /** Returns whether this server has set an attribute. */
+    boolean has(String key) {
+        return own.containsKey(key);
+    }
+
     /** Returns the latest report about each member, including this server, or an empty list before the first role. */
     public List<MemberReport> reports() {
         return reports;

@@ -34,6 +34,8 @@ public final class StatusAttributes {
     /** Publishes that this server leads an epoch. */
     public static void publishLeadership(MemberAttributes attributes, long epoch) {
         attributes.put(LED_EPOCH, Long.toString(epoch));
+        // The leader's digest is the reference.
+        DigestReports.publish(attributes, 0);
     }
 
     /** Returns whether a member has published that it leads the current epoch. */

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.inspection;
 
+import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.MemberAttributes;
@@ -59,6 +60,8 @@ public final class EnsembleMemberFacts {
         status.config(Objects.requireNonNullElse(membership(), "")).elections(elections.recent());
         StatusAttributes.describe(attributes.reports(), server.role(), status);
         budgets.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
+        DigestReports.majorityAgainstLeader(attributes.reports())
+                .forEach(id -> status.peer(id, MemberStatus.PeerField.DIGEST_MAJORITY, true));
     }
 
     void writeTo(Measurements measurements) {

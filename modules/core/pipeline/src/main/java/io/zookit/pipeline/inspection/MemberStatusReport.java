@@ -1,5 +1,6 @@
 package io.zookit.pipeline.inspection;
 
+import java.util.concurrent.TimeUnit;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
@@ -46,6 +47,10 @@ final class MemberStatusReport {
         if (trusted || isOpenToAnyone(facts)) {
             long disk = facts.diskSpace().bytesBeforeFloor();
             status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE ? null : disk);
+            Map<String, List<Double>> measured = facts.options().description().machine().plugins();
+            status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
+                    .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
+                    .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
             long heapLimit = facts.heap().dataLimitBytes();
             if (heapLimit != 0) {
                 status.set(
@@ -59,6 +64,14 @@ final class MemberStatusReport {
             }
         }
         return status.build();
+    }
+
+    /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */
+    private static @Nullable Long seconds(Map<String, List<Double>> measured, String metric) {
+        return measured.getOrDefault(metric, List.of()).stream()
+                .min(Double::compare)
+                .map(days -> Math.round(days * TimeUnit.DAYS.toSeconds(1)))
+                .orElse(null);
     }
 
     private static boolean isClient(ClientConnection connection) {

@@ -1,5 +1,7 @@
 package io.zookit.pipeline.role;
 
+import io.zookit.pipeline.ensemble.MemberAttributes;
+import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.model.ErrorCode;
 import io.zookit.operation.Caller;
 import io.zookit.operation.MemberControl;
@@ -28,6 +30,7 @@ public final class MemberController implements MemberControl {
     private final Supplier<Collection<ClientConnection>> connections;
     private final ReplyStage replies;
     private final StateTaskQueue tasks;
+    private final MemberAttributes attributes;
     private @Nullable String lastTransfer;
 
     /** Creates the controller. {@code connections} supplies all client connections. */
@@ -36,7 +39,9 @@ public final class MemberController implements MemberControl {
             EnsembleConsensus consensus,
             Supplier<Collection<ClientConnection>> connections,
             ReplyStage replies,
-            StateTaskQueue tasks) {
+            StateTaskQueue tasks,
+MemberAttributes attributes) {
+this.attributes = attributes;
         this.role = role;
         this.consensus = consensus;
         this.connections = connections;
@@ -52,6 +57,11 @@ public final class MemberController implements MemberControl {
     @Override
     public ErrorCode transferLeadership(long target, Caller caller) {
         LOG.info("Leader transfer to server {} requested by {}", target, name(caller));
+        if (role.leads() && DigestReports.hasDiverged(attributes.reports(), target)) {
+            LOG.warn("Leader transfer to server {} refused: its data has diverged", target);
+            lastTransfer = "target_diverged";
+            return ErrorCode.OK;
+        }
         lastTransfer = "pending";
         // Use a separate task, so that the consensus is not called while the response is being written.
         tasks.addAndSchedule(() -> consensus.transferLeadership(

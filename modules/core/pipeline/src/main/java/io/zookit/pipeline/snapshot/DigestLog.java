@@ -1,5 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
+import java.util.function.LongConsumer;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.words.ServerFacts.DigestAt;
 import io.zookit.wire.LoggedTxn;
@@ -18,6 +19,7 @@ public final class DigestLog {
     /** The zxid interval between entries. It is the same on every server, so that their entries can be compared. */
     private static final long INTERVAL = 128;
 
+    private static final long DIFFERENCE_INTERVAL = 1024;
     private static final int ENTRIES_MAX = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(DigestLog.class);
@@ -26,6 +28,9 @@ public final class DigestLog {
     private final ArrayDeque<DigestAt> entries = new ArrayDeque<>();
 
     private final DigestComparison comparison;
+    private LongConsumer differenceListener = difference -> {};
+    private long reportedDifference;
+    private long reportedEpoch;
 
     /**
      * Creates an empty history.
@@ -55,8 +60,30 @@ public final class DigestLog {
         return List.copyOf(entries);
     }
 
+    /** Sets the receiver of this server's digest minus the leader's, which is 0 while they match. */
+    public void onDifference(LongConsumer listener) {
+        differenceListener = listener;
+    }
+
+    /**
+     * Reports a changed difference. It can change with every write, so it is sampled at the same zxids on every
+     * server, unless a mismatch or an epoch begins or ends.
+     */
+    private void report(long zxid, long difference) {
+        boolean newEpoch = Zxid.epoch(zxid) != reportedEpoch;
+        boolean due = difference == 0 || reportedDifference == 0 || zxid % DIFFERENCE_INTERVAL == 0;
+        if (newEpoch || (due && difference != reportedDifference)) {
+            reportedDifference = difference;
+            reportedEpoch = Zxid.epoch(zxid);
+            differenceListener.accept(difference);
+        }
+    }
+
     /** Compares this server's digest with the leader's digest at the same zxid. */
     public void compare(long zxid, LoggedTxn.Digest recorded, long digest) {
+        if (enabled && recorded.version() == LoggedTxn.Digest.CURRENT_VERSION) {
+            report(zxid, digest - recorded.value());
+        }
         if (enabled && comparison.diverges(recorded, digest)) {
             LOG.error(
                     "Digest mismatch at zxid {}: local {}, leader {}. One of the two servers returns"
