@@ -3,6 +3,7 @@ package io.zookit.assembly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,12 @@ class RunbookIT {
     private Ensemble layout;
     private String statusCommand;
 
+    /** A session that stays open while the incidents are resolved. */
+    private Client live;
+
+    private boolean hasSuperuser;
+    private String superDigest;
+
     @Test
     void theCommandsResolveEveryIncident() throws Exception {
         readPage();
@@ -54,6 +62,9 @@ class RunbookIT {
         variables.put("RENEWED", keys.secret("renewed", keys.issue("server")).toString());
         startEnsemble();
 
+        credentials();
+        live = Client.connect(layout.connectString());
+        live.zk().create("/live", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         leaderLost();
         quorumLost();
         diskFull();
@@ -61,9 +72,55 @@ class RunbookIT {
         dataDeleted();
         digestMismatch();
         certificateExpired();
+        majorityLost();
 
         blocks.values().removeIf(Deque::isEmpty);
         assertEquals(Map.of(), blocks, "commands that were not run");
+    }
+
+    private void credentials() throws Exception {
+        shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
+        String commands = next("Credentials");
+        for (int id : IDS) {
+            run(commands, id);
+            awaitStatus(0, "HEALTHY");
+        }
+        hasSuperuser = true;
+    }
+
+    private void majorityLost() throws Exception {
+        long epoch;
+        try (Client client = Client.connect(layout.member(1).connectString())) {
+            epoch = client.zk().setData("/kept", Client.bytes("last"), -1).getMzxid() >>> 32;
+            client.zk().create("/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            kill(1);
+        }
+        run("true", 1);
+        shell("zkTool.sh force-quorum $CONFIG --yes").expect(1, "server 2 responds");
+        kill(2);
+        kill(3);
+        run("zkServer.sh start $CONFIG", 1);
+        run(next("Majority lost for good"), 1).expect(0, "forms its own quorum");
+        shell("zkTool.sh force-quorum $CONFIG").expect(1, "Nothing was changed");
+        run(next("Majority lost for good"), 1).expect(0, "The old data is kept");
+        try (Client client = Client.connect(layout.member(1).connectString())) {
+            Stat stat = client.zk().setData("/kept", Client.bytes("forced"), -1);
+            assertTrue(stat.getMzxid() >>> 32 > epoch + 1_000 && stat.getVersion() > 1_000_000, stat::toString);
+            assertNull(client.zk().exists("/lock", false));
+        }
+
+        // Server 2 returns with the old data, and server 3 is replaced.
+        Files.move(layout.member(3).data(), directory.resolve("old-3"));
+        Files.writeString(Files.createDirectories(layout.member(3).data()).resolve("myid"), "3");
+        restart(1, "");
+        String both = "zkTool.sh status " + layout.member(1).connectString();
+        run("touch $DATA/initialize; zkServer.sh start $CONFIG", 3);
+        await(both, 1, "2 of 3 voters are serving");
+        run("zkServer.sh start $CONFIG", 2);
+        await("grep -r 'Conflicting data' $ZOO_LOG_DIR", 0, "another history");
+        await(both, 1, "Server 2 is running but has no leader");
+        run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG $SERVERS; zkServer.sh start $CONFIG", 2);
+        awaitStatus(0, "HEALTHY");
     }
 
     private void leaderLost() throws Exception {
@@ -77,6 +134,7 @@ class RunbookIT {
 
     private void quorumLost() throws Exception {
         create("/kept", 1);
+        assertNotNull(live.zk().exists("/live", false));
         kill(2);
         kill(3);
         awaitStatus(2, "leaderless");
@@ -118,6 +176,7 @@ class RunbookIT {
 
     private void dataDeleted() throws Exception {
         try (Client client = Client.connect(layout.member(1).connectString())) {
+            client.zk().addAuthInfo("digest", Client.bytes("app:password"));
             assertNull(client.zk().exists("/big", false));
             run(next("Data deleted"), 1).expect(0, "delete");
             assertNull(client.zk().exists("/big", false));
@@ -143,7 +202,8 @@ class RunbookIT {
         run("zkServer.sh start $CONFIG", 3);
         Client.connect(layout.member(3).connectString()).close();
         awaitStatus(1, "Server 3 has a digest mismatch");
-        run(next("Digest mismatch"), 3);
+        shell("zkTool.sh move-leader $SERVERS 3").expect(1, "digest mismatch");
+        run(next("Digest mismatch"), 3).expect(0, "The old data is kept");
         try (Client client = Client.connect(layout.member(3).connectString())) {
             assertEquals("original", Client.text(client.zk().getData("/kept", false, null)));
         }
@@ -181,9 +241,8 @@ class RunbookIT {
 
     /** The servers are started by the scripts, as daemons; {@link Ensemble} only supplies ports and directories. */
     private void startEnsemble() throws Exception {
-        layout = Ensemble.ofOurs(directory, IDS.size())
-                .with("DigestAuthenticationProvider.superDigest="
-                        + DigestAuthenticationProvider.generateDigest("super:secret"));
+        layout = Ensemble.ofOurs(directory, IDS.size());
+        superDigest = DigestAuthenticationProvider.generateDigest("super:secret");
         variables.put(
                 "PATH", Distribution.built().directory().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         variables.put("SERVERS", layout.connectString());
@@ -208,6 +267,9 @@ class RunbookIT {
             // The tool can correct checksums only in this format.
             lines.add("plugin.storage=files");
         }
+        if (hasSuperuser) {
+            lines.add("DigestAuthenticationProvider.superDigest=" + superDigest);
+        }
         lines.addAll(List.of(more));
         Files.createDirectories(member.configuration().getParent());
         Files.write(member.configuration(), lines);
@@ -222,8 +284,9 @@ class RunbookIT {
     private void create(String path, int children) throws Exception {
         try (Client client = Client.connect(layout.member(1).connectString())) {
             client.zk().create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.zk().addAuthInfo("digest", Client.bytes("app:password"));
             for (int i = 0; i < children; i++) {
-                client.zk().create(path + "/" + i, new byte[100_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.zk().create(path + "/" + i, new byte[100_000], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             }
         }
     }
@@ -278,6 +341,9 @@ class RunbookIT {
 
     @AfterEach
     void killServers() throws Exception {
+        if (live != null) {
+            live.close();
+        }
         for (int id : IDS) {
             if (Files.exists(pidFile(id))) {
                 kill(id);

@@ -1,6 +1,5 @@
 package io.zookit.pipeline;
 
-import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -40,6 +39,7 @@ import io.zookit.pipeline.cycle.DutyCycle;
 import io.zookit.pipeline.cycle.RequestIntake;
 import io.zookit.pipeline.cycle.RequestScheduler;
 import io.zookit.pipeline.cycle.SlowClients;
+import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.pipeline.ensemble.ExtensionSupport;
 import io.zookit.pipeline.ensemble.ForwardedWrites;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;

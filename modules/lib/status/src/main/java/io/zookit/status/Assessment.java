@@ -134,7 +134,8 @@ final class Assessment {
      * leader is connected to enough of the silent ones.
      */
     private boolean hasSlowQuorum(List<Member> members) {
-        if (members.stream().anyMatch(member -> "completed".equals(member.report().text(Field.WRITE)))) {
+        if (members.stream()
+                .anyMatch(member -> "completed".equals(member.report().text(Field.WRITE)))) {
             return true;
         }
         return faultTolerance(members, member -> member.inQuorum() || isSlow(member))
@@ -193,14 +194,15 @@ final class Assessment {
             tolerance = OptionalInt.empty();
         } else if (tolerance.isPresent()) {
             tolerance = OptionalInt.of(faultTolerance(
-                            members, member -> member.inQuorum() && !isUndersized(member) && Findings.isReliable(member))
+                            members,
+                            member -> member.inQuorum() && !isUndersized(member) && Findings.isReliable(member))
                     .orElse(0));
         } else if (health(members, tolerance, List.of()) == Health.UNAVAILABLE && hasSlowQuorum(members)) {
             tolerance = OptionalInt.of(0);
         }
         List<String> problems = new ArrayList<>();
-        members.forEach(member ->
-                problems.addAll(Findings.of(member, leader != null, isUndersized(member), isSlow(member))));
+        members.forEach(
+                member -> problems.addAll(Findings.of(member, leader != null, isUndersized(member), isSlow(member))));
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
         }

@@ -1,12 +1,12 @@
 package io.zookit.status;
 
-import java.util.Optional;
-import java.time.Duration;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Lists the problems of one member that need an operator's attention. */
 final class Findings {
@@ -74,7 +74,8 @@ final class Findings {
             }
             case LEADERLESS -> found.add("is running but has no leader");
             case UNKNOWN -> found.add("cannot be queried" + detail);
-            case STARTING, DOWN, UNREACHABLE -> found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
+            case STARTING, DOWN, UNREACHABLE ->
+                found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
         }
         if (member.diverged()) {
             found.add("has a digest mismatch: its data differs from "

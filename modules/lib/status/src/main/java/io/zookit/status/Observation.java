@@ -48,7 +48,11 @@ record Observation(
         }
         String text = result == WriteCheck.Result.COMPLETED ? "completed" : "timed_out";
         return new Observation(
-                id, address, state, detail, report.toBuilder().set(Field.WRITE, text).build());
+                id,
+                address,
+                state,
+                detail,
+                report.toBuilder().set(Field.WRITE, text).build());
     }
 
     boolean responded() {

@@ -1,8 +1,10 @@
 package io.zookit.status;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A member as the membership defines it, such as {@code server.1=zk1:2888:3888:participant;2181}.
@@ -43,6 +45,15 @@ public record ServerLine(long id, String addresses, boolean voter, String client
     /** Returns the first quorum address. */
     public Endpoint quorumAddress() {
         return endpoint(addresses.split("\\|", -1)[0], 2).orElseThrow();
+    }
+
+    /** Returns every address on which the member listens while it runs. */
+    public List<Endpoint> listeningAddresses() {
+        return Stream.concat(
+                        Stream.of(addresses.split("\\|", -1)).map(address -> endpoint(address, 3)),
+                        Stream.of(clientAddress(), secureClientAddress()))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Returns the first election address. */

@@ -121,8 +121,14 @@ class StatusCollectorTest {
     @Test
     void expiredAndExpiringCertificatesAreReported() throws InterruptedException {
         healthy();
-        zookit("zk1:2181", serving(1, "follower").set(Field.CERTIFICATE_SECONDS, 3 * 86_400).set(Field.RENEWAL_SECONDS, -1));
-        assertEquals(List.of("Server 1 has a certificate that expires in 3 days."), collect("zk1").problems());
+        zookit(
+                "zk1:2181",
+                serving(1, "follower")
+                        .set(Field.CERTIFICATE_SECONDS, 3 * 86_400)
+                        .set(Field.RENEWAL_SECONDS, -1));
+        assertEquals(
+                List.of("Server 1 has a certificate that expires in 3 days."),
+                collect("zk1").problems());
         assertEquals(1, collect("zk1").faultTolerance());
         zookit("zk1:2181", serving(1, "follower").set(Field.QUORUM_CERTIFICATE_SECONDS, -1));
         assertEquals(Health.DEGRADED, collect("zk1").health());
@@ -164,9 +170,19 @@ class StatusCollectorTest {
         healthy();
         zookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch"));
         zookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, "mismatch"));
-        assertEquals(List.of(true, false, true), collect("zk1").members().stream().map(EnsembleStatus.Member::diverged).toList());
-        zookit("zk2:2181", serving(2, "leader").peer(1, PeerField.DIGEST_MAJORITY, true).peer(3, PeerField.DIGEST_MAJORITY, true));
-        assertEquals(List.of(false, true, false), collect("zk1").members().stream().map(EnsembleStatus.Member::diverged).toList());
+        assertEquals(
+                List.of(true, false, true),
+                collect("zk1").members().stream()
+                        .map(EnsembleStatus.Member::diverged)
+                        .toList());
+        zookit(
+                "zk2:2181",
+                serving(2, "leader").peer(1, PeerField.DIGEST_MAJORITY, true).peer(3, PeerField.DIGEST_MAJORITY, true));
+        assertEquals(
+                List.of(false, true, false),
+                collect("zk1").members().stream()
+                        .map(EnsembleStatus.Member::diverged)
+                        .toList());
     }
 
     private EnsembleStatus collect(String servers) throws InterruptedException {

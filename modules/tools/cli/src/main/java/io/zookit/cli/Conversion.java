@@ -22,8 +22,8 @@ import java.util.TreeMap;
  */
 final class Conversion {
     /** The keys of the metadata values that are copied with the data. */
-    private static final List<String> VALUES =
-            List.of("acceptedEpoch", "currentEpoch", MembersCommand.STORED_AS, "sessionSecret", "unsynced");
+    private static final List<String> VALUES = List.of(
+            "acceptedEpoch", "currentEpoch", MembersCommand.STORED_AS, "sessionSecret", "unsynced", "committed");
 
     private final Main tools;
     private final DataLocation origin;

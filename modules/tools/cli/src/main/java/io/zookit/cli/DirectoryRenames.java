@@ -37,7 +37,7 @@ final class DirectoryRenames {
             for (Path directory : place.directories()) {
                 for (StoredData data : StoredData.in(directory)) {
                     if (data.storage().equals(place.storage())) {
-                        aside.move(data.folder(), TIME.format(Instant.ofEpochMilli(nowMillis)));
+                        aside.move(data.folder(), suffix(nowMillis));
                     }
                 }
             }
@@ -52,8 +52,13 @@ final class DirectoryRenames {
         return aside;
     }
 
-    private void move(Path folder, String time) throws IOException {
-        String name = folder.getFileName() + ".until-" + time;
+    /** Returns the text that is appended to the name of a file that is set aside. */
+    static String suffix(long nowMillis) {
+        return ".until-" + TIME.format(Instant.ofEpochMilli(nowMillis));
+    }
+
+    private void move(Path folder, String suffix) throws IOException {
+        String name = folder.getFileName() + suffix;
         Path to = folder.resolveSibling(name);
         for (int more = 2; Files.exists(to); more++) {
             to = folder.resolveSibling(name + "-" + more);

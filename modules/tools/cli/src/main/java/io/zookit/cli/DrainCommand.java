@@ -65,8 +65,9 @@ final class DrainCommand extends EnsembleCommand {
                 new LeaderTransfer(ensemble, timeout).moveTo(successor.get(), status);
                 out().println("Moved the leadership to server " + successor.get() + ".");
             } else if (member.leads() && !force && LeaderTransfer.electionIsRisky(status)) {
-                throw refusal("Refusing to drain server " + id + ": no voter with the same data can take the leadership. "
-                        + describe(status) + " Use --force to drain it without moving the leadership.");
+                throw refusal(
+                        "Refusing to drain server " + id + ": no voter with the same data can take the leadership. "
+                                + describe(status) + " Use --force to drain it without moving the leadership.");
             }
         }
         try (Client client = ensemble.connect(List.of(address))) {

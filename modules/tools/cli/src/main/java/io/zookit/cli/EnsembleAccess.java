@@ -1,9 +1,7 @@
 package io.zookit.cli;
 
-import java.util.function.Consumer;
-import io.zookit.client.Change;
-import io.zookit.status.WriteCheck;
 import io.zookit.backup.Connection;
+import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
@@ -16,6 +14,7 @@ import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MembershipLookup;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.StatusCollector;
+import io.zookit.status.WriteCheck;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,8 +98,8 @@ final class EnsembleAccess {
         CompletableFuture<WriteCheck.Result> result = new CompletableFuture<>();
         try (Client client = connect(List.of(server), why -> result.complete(WriteCheck.Result.NOT_CHECKED))) {
             var unused = client.multi(List.of(new Change.Check(ZnodePath.ZOOKEEPER, Client.ANY_VERSION)))
-                    .whenComplete((done, failure) ->
-                            result.complete(failure == null ? WriteCheck.Result.COMPLETED : WriteCheck.Result.NOT_CHECKED));
+                    .whenComplete((done, failure) -> result.complete(
+                            failure == null ? WriteCheck.Result.COMPLETED : WriteCheck.Result.NOT_CHECKED));
             WriteCheck.Result found = result.completeOnTimeout(
                             WriteCheck.Result.TIMED_OUT, 2L * probeMillis, TimeUnit.MILLISECONDS)
                     .join();
@@ -155,7 +155,7 @@ final class EnsembleAccess {
         String connectString = candidates.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         Client client = Client.connect(ClientOptions.of(connectString)
                 .withSessionTimeout(SESSION_TIMEOUT)
-.withTroubleListener(rejected)
+                .withTroubleListener(rejected)
                 .withProperties(properties));
         for (Connection.Credentials each : connection.credentials()) {
             // Do not wait for the result. Rejected credentials end the session, so the next request reports the

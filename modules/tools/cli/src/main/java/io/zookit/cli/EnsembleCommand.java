@@ -1,39 +1,17 @@
 package io.zookit.cli;
 
 import io.zookit.status.EnsembleStatus;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The base class of the commands that query or change a running ensemble. */
-abstract class EnsembleCommand implements Callable<Integer> {
+abstract class EnsembleCommand extends ToolCommand {
     static final String PERMISSION_HELP = "Requires write permission on /zookeeper/config, like reconfig.";
     static final int PROBE_MILLIS = 2_000;
 
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Mixin
     private ServerOptions options = new ServerOptions();
-
-    final CommandLine commandLine() {
-        return Console.require(spec).commandLine();
-    }
-
-    final Main main() {
-        return (Main) Console.require(spec).root().userObject();
-    }
-
-    final PrintWriter out() {
-        return commandLine().getOut();
-    }
 
     final EnsembleAccess access(String servers, int probeMillis, Duration lookupLifetime) {
         try {
@@ -71,10 +49,6 @@ abstract class EnsembleCommand implements Callable<Integer> {
             throw invalid("--timeout must be at least 1");
         }
         return Duration.ofSeconds(seconds);
-    }
-
-    final ParameterException invalid(String message) {
-        return new ParameterException(commandLine(), message);
     }
 
     /** Returns the leader, and refuses to continue if there is no ensemble with a quorum. */

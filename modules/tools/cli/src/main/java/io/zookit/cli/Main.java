@@ -51,6 +51,8 @@ import picocli.CommandLine.Option;
             UndeleteCommand.class,
             TopCommand.class,
             MembersCommand.class,
+            ResyncCommand.class,
+            ForceQuorumCommand.class,
             CheckConfigCommand.class,
             DoctorCommand.class,
             KeysCommand.class,

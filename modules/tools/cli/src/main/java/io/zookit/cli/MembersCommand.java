@@ -5,11 +5,13 @@ import io.zookit.config.Ensemble;
 import io.zookit.kernel.StoredExtent;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
+import io.zookit.status.EnsembleConfig;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,13 +40,25 @@ final class MembersCommand extends DataCommand {
     /** The membership lines of the configuration. */
     private String configured = "";
 
-    @Override
-    @Nullable
-    Integer runBeside(DataLocation data, Main tools, PrintWriter out) {
-        configured = data.config().entries().stream()
+    private boolean reconfigEnabled;
+
+    /** Returns the server, group and weight lines of a configuration. */
+    static String configured(Config config) {
+        return config.entries().stream()
                 .filter(entry -> entry.key().matches("(server|group|weight)\\.[0-9]+"))
                 .map(entry -> entry.key() + "=" + entry.value() + "\n")
                 .collect(Collectors.joining());
+    }
+
+    private static Optional<List<String>> normalized(String members) {
+        return EnsembleConfig.parse(members).map(EnsembleConfig::lines);
+    }
+
+    @Override
+    @Nullable
+    Integer runBeside(DataLocation data, Main tools, PrintWriter out) {
+        configured = configured(data.config());
+        reconfigEnabled = data.config().reconfigEnabled();
         if (replace && configured.isEmpty()) {
             out.println(place()
                     + " has no server.N lines, and nothing was changed. Specify a zoo.cfg with the new members");
@@ -59,6 +73,11 @@ final class MembersCommand extends DataCommand {
         String stored = value == null ? "" : new String(value, StandardCharsets.UTF_8);
         print("stored with the data", stored, out);
         print("in " + place(), configured, out);
+        if (replace && (stored.isEmpty() ? !reconfigEnabled : normalized(stored).equals(normalized(configured)))) {
+            out.println("nothing was changed: the server already uses the members in " + place()
+                    + ". If a majority of them is lost for good, use force-quorum");
+            return Main.EXIT_FINDINGS;
+        }
         if (replace) {
             storage.values().put(STORED_AS, withVersion(storage).getBytes(StandardCharsets.UTF_8));
             out.println("replaced: the data now uses the members in " + place()

@@ -35,7 +35,9 @@ final class StatusCommand extends EnsembleCommand {
     @Option(names = "--json", description = "Print one JSON object; with --watch, one on each line.")
     private boolean json;
 
-    @Option(names = "--no-write-check", description = "Do not test each member with a transaction that changes nothing.")
+    @Option(
+            names = "--no-write-check",
+            description = "Do not test each member with a transaction that changes nothing.")
     private boolean noWrite;
 
     @Option(names = "--watch", description = "Repeat until interrupted.")

@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,10 +204,19 @@ final class StoredState {
      * @param withDigest whether to include the tree's digest
      */
     void writeTo(SnapshotWriter writer, Progress progress, boolean withDigest) {
+        writeTo(writer, progress, withDigest, (path, stat) -> stat);
+    }
+
+    /** Like {@link #writeTo(SnapshotWriter, Progress, boolean)}, with changed stats. A change invalidates the digest. */
+    void writeTo(
+            SnapshotWriter writer,
+            Progress progress,
+            boolean withDigest,
+            BiFunction<String, PersistedStat, PersistedStat> stats) {
         sessions.forEach(writer::session);
         SnapshotWalk walk = tree.startWalk((path, content, dataOffset, dataLength, acl, stat) -> {
             ByteBuffer data = dataLength < 0 ? null : ByteBuffer.wrap(content, dataOffset, dataLength);
-            writer.node(path.toString(), data, acl, stat);
+            writer.node(path.toString(), data, acl, stats.apply(path.toString(), stat));
             progress.one();
         });
         boolean complete = false;
@@ -213,6 +224,14 @@ final class StoredState {
             complete = walk.step(NODES_PER_STEP);
         }
         writer.end(withDigest ? tree.digest() : null);
+    }
+
+    /** Ends all sessions and deletes their ephemeral znodes, as if in one transaction. */
+    void closeSessions(long zxid, long timeMillis) {
+        for (long owner : List.copyOf(tree.ephemeralsBySession().keySet())) {
+            tree.apply(new TxnHeader(owner, 0, zxid, timeMillis), new Txn.CloseSession(null), TreeListener.NONE);
+        }
+        sessions.clear();
     }
 
     DataTree tree() {

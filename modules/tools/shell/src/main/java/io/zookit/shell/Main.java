@@ -104,7 +104,7 @@ public final class Main {
                 terminal && !environment.containsKey("NO_COLOR"),
                 environment.getOrDefault("VISUAL", environment.getOrDefault("EDITOR", windows ? "notepad" : "vi")),
                 home == null ? null : Path.of(home, ".zkcli_history"),
-environment.getOrDefault("ZK_AUTH", ""));
+                environment.getOrDefault("ZK_AUTH", ""));
     }
 
     /** @param properties the system properties, which configure TLS and SASL */

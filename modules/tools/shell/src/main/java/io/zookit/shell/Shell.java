@@ -1,6 +1,5 @@
 package io.zookit.shell;
 
-import java.nio.charset.StandardCharsets;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
@@ -10,6 +9,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.wire.PropertiesText;
 import io.zookit.zab.Membership;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,7 +68,8 @@ final class MembershipFiles {
             String old = withoutMark(Files.readString(file, ENCODING));
             String changed = pointingTo(dynamic, old, ownClientPort);
             if (!changed.equals(old)) {
-                if (logicalLines(old).stream().noneMatch(line -> key(line).equals(DYNAMIC_KEY))) {
+                if (PropertiesText.logicalLines(old).stream()
+                        .noneMatch(line -> PropertiesText.key(line).equals(DYNAMIC_KEY))) {
                     replace(file.resolveSibling(file.getFileName() + ".bak"), old);
                 }
                 replace(file, changed);
@@ -102,14 +104,9 @@ final class MembershipFiles {
      */
     static String pointingTo(Path dynamic, String text, boolean ownClientPort) {
         List<String> kept = new ArrayList<>();
-        for (String line : logicalLines(text)) {
-            String key = key(line);
-            boolean gone = key.equals(DYNAMIC_KEY)
-                    || key.matches("(server|group|weight)\\.[0-9]+")
-                    // Remove peerType too: the server line defines the role, and a later reconfiguration may change the
-                    // role.
-                    || key.equals("peerType")
-                    || key.equals("consensus.zab.peerType")
+        for (String line : PropertiesText.logicalLines(text)) {
+            String key = PropertiesText.key(line);
+            boolean gone = PropertiesText.isMembershipKey(key)
                     || (ownClientPort && (key.equals("clientPort") || key.equals("clientPortAddress")));
             if (!gone) {
                 kept.add(line);
@@ -117,39 +114,6 @@ final class MembershipFiles {
         }
         kept.add(DYNAMIC_KEY + "=" + escaped(dynamic.toString()) + "\n");
         return String.join("", kept);
-    }
-
-    /**
-     * Splits text into logical lines with their terminators. A line that ends with a backslash continues on the next.
-     */
-    private static List<String> logicalLines(String text) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder open = new StringBuilder();
-        for (String line : text.lines().toList()) {
-            open.append(line).append('\n');
-            if (!goesOn(line)) {
-                lines.add(open.toString());
-                open.setLength(0);
-            }
-        }
-        if (!open.isEmpty()) {
-            lines.add(open.toString());
-        }
-        return lines;
-    }
-
-    private static boolean goesOn(String line) {
-        int backslashes = 0;
-        while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
-            backslashes++;
-        }
-        boolean comment = line.strip().startsWith("#") || line.strip().startsWith("!");
-        return backslashes % 2 == 1 && !comment;
-    }
-
-    private static String key(String line) {
-        String[] parts = line.strip().split("[=:\\s]", 2);
-        return parts[0];
     }
 
     private static String escaped(String path) {

@@ -26,7 +26,9 @@ public final class DigestReports {
     public static Set<Long> majorityAgainstLeader(List<MemberReport> reports) {
         long voters = reports.stream().filter(MemberReport::voter).count();
         return reports.stream()
-                .filter(member -> member.voter() && member.connected() && !difference(member).equals(NONE))
+                .filter(member -> member.voter()
+                        && member.connected()
+                        && !difference(member).equals(NONE))
                 .collect(Collectors.groupingBy(
                         DigestReports::difference, Collectors.mapping(MemberReport::id, Collectors.toSet())))
                 .values()
@@ -40,7 +42,9 @@ public final class DigestReports {
     public static boolean hasDiverged(List<MemberReport> reports, long id) {
         Set<Long> majority = majorityAgainstLeader(reports);
         return majority.isEmpty()
-                ? reports.stream().anyMatch(member -> member.id() == id && !difference(member).equals(NONE))
+                ? reports.stream()
+                        .anyMatch(member ->
+                                member.id() == id && !difference(member).equals(NONE))
                 : !majority.contains(id);
     }
 

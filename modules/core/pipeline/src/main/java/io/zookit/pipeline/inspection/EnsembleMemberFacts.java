@@ -1,7 +1,7 @@
 package io.zookit.pipeline.inspection;
 
-import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;

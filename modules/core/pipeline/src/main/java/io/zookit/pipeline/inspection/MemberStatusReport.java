@@ -1,6 +1,5 @@
 package io.zookit.pipeline.inspection;
 
-import java.util.concurrent.TimeUnit;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
@@ -13,6 +12,7 @@ import io.zookit.status.MemberStatus.Field;
 import io.zookit.tree.Znode;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,8 @@ final class MemberStatusReport {
         if (trusted || isOpenToAnyone(facts)) {
             long disk = facts.diskSpace().bytesBeforeFloor();
             status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE ? null : disk);
-            Map<String, List<Double>> measured = facts.options().description().machine().plugins();
+            Map<String, List<Double>> measured =
+                    facts.options().description().machine().plugins();
             status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
                     .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
                     .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));

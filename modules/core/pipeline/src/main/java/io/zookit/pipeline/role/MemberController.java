@@ -1,12 +1,12 @@
 package io.zookit.pipeline.role;
 
-import io.zookit.pipeline.ensemble.MemberAttributes;
-import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.model.ErrorCode;
 import io.zookit.operation.Caller;
 import io.zookit.operation.MemberControl;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.ensemble.DigestReports;
+import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.consensus.EnsembleConsensus;
@@ -40,8 +40,8 @@ public final class MemberController implements MemberControl {
             Supplier<Collection<ClientConnection>> connections,
             ReplyStage replies,
             StateTaskQueue tasks,
-MemberAttributes attributes) {
-this.attributes = attributes;
+            MemberAttributes attributes) {
+        this.attributes = attributes;
         this.role = role;
         this.consensus = consensus;
         this.connections = connections;

@@ -1,11 +1,11 @@
 package io.zookit.pipeline.snapshot;
 
-import java.util.function.LongConsumer;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.words.ServerFacts.DigestAt;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
