@@ -58,7 +58,7 @@ class RunbookIT {
     void theCommandsResolveEveryIncident() throws Exception {
         readPage();
         Keys keys = new Keys(directory.resolve("keys"));
-        variables.put("TLS", keys.secret("expired", keys.issueExpired("server")).toString());
+        variables.put("TLS", keys.secret("first", keys.issue("server")).toString());
         variables.put("RENEWED", keys.secret("renewed", keys.issue("server")).toString());
         startEnsemble();
 
@@ -71,6 +71,7 @@ class RunbookIT {
         heapFull();
         dataDeleted();
         digestMismatch();
+        variables.put("TLS", keys.secret("expired", keys.issueExpired("server")).toString());
         certificateExpired();
         majorityLost();
 
@@ -211,6 +212,8 @@ class RunbookIT {
     }
 
     private void certificateExpired() throws Exception {
+        restart(1, "");
+        awaitStatus(1, "Server 1 has an expired certificate");
         String secureStatus = "CLIENT_JVMFLAGS=\"$CLIENT_JVMFLAGS -Dzookeeper.client.secure=true"
                 + " -Dzookeeper.ssl.keyStore.location=$RENEWED -Dzookeeper.ssl.trustStore.location=$RENEWED\""
                 + " zkTool.sh status 127.0.0.1:" + securePort;

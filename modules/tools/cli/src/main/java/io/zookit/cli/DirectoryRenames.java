@@ -10,6 +10,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Renames storage directories so that new data can be written in their place, and can undo the renames. Nothing is
@@ -48,6 +50,40 @@ final class DirectoryRenames {
         if (aside.moves.isEmpty()) {
             throw new ToolException(place.text() + " cannot be set aside: the storage " + place.storage()
                     + " has no directory of its own there. Move the data to another directory");
+        }
+        return aside;
+    }
+
+    /**
+     * Moves the directories of all storages into a new subdirectory of each data directory. A server ignores them there,
+     * and they stay on their volume, which may be mounted at the data directory.
+     *
+     * @throws ToolException if the storage has no directory of its own, or one cannot be moved; nothing is then changed
+     */
+    static DirectoryRenames intoSubdirectory(DataLocation place, long nowMillis) {
+        if (!place.hasFolder()) {
+            throw new ToolException(place.text() + " cannot be set aside: the storage " + place.storage()
+                    + " has no directory of its own there");
+        }
+        DirectoryRenames aside = new DirectoryRenames();
+        try {
+            for (Path directory : place.directories()) {
+                Set<Path> folders = new TreeSet<>();
+                StoredData.in(directory).forEach(data -> folders.add(data.folder()));
+                // The storage's own directory may hold only its epochs.
+                folders.add(StoredData.folder(directory, place.storage()));
+                folders.remove(directory);
+                folders.removeAll(place.directories());
+                for (Path folder : folders) {
+                    Path to = Files.createDirectories(directory.resolve("data" + suffix(nowMillis)))
+                            .resolve(folder.getFileName());
+                    Files.move(folder, to);
+                    aside.moves.add(new Move(folder, to));
+                }
+            }
+        } catch (IOException e) {
+            aside.restore();
+            throw new ToolException(place.text() + " cannot be set aside: " + e);
         }
         return aside;
     }

@@ -162,7 +162,7 @@ final class ForceQuorumCommand extends ToolCommand {
         }
         StatMargins margins = new StatMargins(versionMargin, counterMargin);
         survivor.state().closeSessions(Zxid.of(epoch, 1), nowMillis);
-        DirectoryRenames old = DirectoryRenames.of(data, nowMillis);
+        DirectoryRenames old = DirectoryRenames.intoSubdirectory(data, nowMillis);
         DataLocation.Opened fresh = null;
         try {
             fresh = data.openEmpty(main());

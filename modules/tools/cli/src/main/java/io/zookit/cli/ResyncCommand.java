@@ -49,8 +49,9 @@ final class ResyncCommand extends EnsembleCommand {
                             + " the leader's data, so this may be the last good copy. " + describe(status)
                             + " Nothing was changed. Start the server again.");
         }
-        DirectoryRenames.of(data, System.currentTimeMillis()).folders().forEach(folder -> out().println(
-                        "The old data is kept in " + folder + "."));
+        DirectoryRenames.intoSubdirectory(data, System.currentTimeMillis())
+                .folders()
+                .forEach(folder -> out().println("The old data is kept in " + folder + "."));
         out().println("Start the server. It copies the data from the leader.");
         return Main.EXIT_NORMAL;
     }

@@ -128,7 +128,8 @@ final class ToolsTest {
         Path data = directory.resolve("source");
         Path config = Files.writeString(
                 directory.resolve("zoo.cfg"),
-                "plugin.storage=files\ndataDir=" + data + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\n"
+                "plugin.storage=files\ndataDir=" + data
+                        + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nreconfigEnabled=true\n"
                         + "server.1=new1:2888:3888\nserver.2=new2:2888:3888:observer\nserver.3=new3:2888:3888\n");
         Files.writeString(data.resolve("myid"), "1");
         Run before = run("members", config.toString());
@@ -137,6 +138,9 @@ final class ToolsTest {
 
         Run replaced = run("members", "--replace", config.toString());
         assertEquals(Main.EXIT_NORMAL, replaced.exitCode(), replaced.text());
+        Run again = run("members", "--replace", config.toString());
+        assertEquals(Main.EXIT_FINDINGS, again.exitCode(), again.text());
+        assertTrue(again.text().contains("force-quorum"), again.text());
         Run after = run("members", config.toString());
         assertEquals(Main.EXIT_NORMAL, after.exitCode(), after.text());
         // The epoch of the data is 0: the members count from the beginning of the next one.
