@@ -157,7 +157,9 @@ class RunbookIT {
     private void diskFull() throws Exception {
         restart(3, "limits.freeSpaceFloorBytes=" + Long.MAX_VALUE / 4);
         awaitStatus(1, "Server 3 has a full disk");
-        run(next("Disk full"), 3);
+        // The floor is above the size of any disk, which also prevents snapshots.
+        restart(3, "");
+        run(next("Disk full"), 3).expect(0, "left: snapshots");
         run(next("Disk full"), 3).expect(0, "is drained");
         run(next("Disk full"), 3).expect(0, "accepts clients again");
     }

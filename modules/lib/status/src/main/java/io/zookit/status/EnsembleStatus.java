@@ -155,6 +155,7 @@ public record EnsembleStatus(
         fields.put("heap_limit_bytes", report.number(Field.HEAP_LIMIT_BYTES));
         fields.put("disk_headroom_bytes", report.number(Field.DISK_HEADROOM_BYTES));
         fields.put("digest", report.text(Field.DIGEST));
+        fields.put("history_seconds", report.number(Field.HISTORY_SECONDS));
         fields.put("diverged", member.diverged());
         fields.put("write", report.text(Field.WRITE));
         fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));

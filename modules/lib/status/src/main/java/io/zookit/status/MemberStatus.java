@@ -63,6 +63,8 @@ public final class MemberStatus {
         RENEWAL_SECONDS,
         /** {@code completed} or {@code timed_out}: the result of a {@link WriteCheck}. Set by the collector. */
         WRITE,
+        /** The age of the oldest state that the member's history can show. */
+        HISTORY_SECONDS,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
         TRANSFER;
 

@@ -1,5 +1,6 @@
 package io.zookit.cli;
 
+import java.time.Duration;
 import io.zookit.model.Zxid;
 import io.zookit.status.Election;
 import io.zookit.status.EnsembleStatus;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats the status of an ensemble for a terminal. */
 final class StatusText {
     private static final List<String> HEADINGS = List.of(
-            "ID", "ADDRESS", "STATE", "ROLE", "ZXID", "LAG", "CLIENTS", "HEAP FREE", "DISK FREE", "DIGEST", "VERSION");
+            "ID", "ADDRESS", "STATE", "ROLE", "ZXID", "LAG", "CLIENTS", "HEAP FREE", "DISK FREE", "DIGEST", "VERSION", "HISTORY");
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
     private static final int ELECTIONS_SHOWN = 3;
     private static final int KIBI = 1024;
@@ -66,7 +67,16 @@ final class StatusText {
                 bytes(report.number(Field.HEAP_HEADROOM_BYTES)),
                 bytes(report.number(Field.DISK_HEADROOM_BYTES)),
                 cell(report.text(Field.DIGEST)),
-                cell(report.text(Field.VERSION)).replaceFirst(COMMIT_HASH, ""));
+                cell(report.text(Field.VERSION)).replaceFirst(COMMIT_HASH, ""),
+                age(report.number(Field.HISTORY_SECONDS)));
+    }
+
+    private static String age(@Nullable Long seconds) {
+        if (seconds == null) {
+            return "-";
+        }
+        Duration age = Duration.ofSeconds(seconds);
+        return age.toHours() > 1 ? age.toHours() + " h" : age.toMinutes() > 1 ? age.toMinutes() + " min" : seconds + " s";
     }
 
     private static String cell(@Nullable Object value) {

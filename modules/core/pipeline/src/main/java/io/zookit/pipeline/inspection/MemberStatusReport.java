@@ -52,6 +52,8 @@ final class MemberStatusReport {
             status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
                     .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
                     .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
+            facts.historyMillis()
+                    .ifPresent(millis -> status.set(Field.HISTORY_SECONDS, TimeUnit.MILLISECONDS.toSeconds(millis)));
             long heapLimit = facts.heap().dataLimitBytes();
             if (heapLimit != 0) {
                 status.set(
