@@ -119,7 +119,7 @@ class RunbookIT {
         await(both, 1, "2 of 3 voters are serving");
         run("zkServer.sh start $CONFIG", 2);
         await("grep -r 'Conflicting data' $ZOO_LOG_DIR", 0, "another history");
-        await(both, 1, "Server 2 is running but has no leader");
+        awaitStatus(1, "Server 2 is running but has no leader");
         run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG $SERVERS; zkServer.sh start $CONFIG", 2);
         awaitStatus(0, "HEALTHY");
     }
