@@ -1,6 +1,5 @@
 package io.zookit.cli;
 
-import java.time.Duration;
 import io.zookit.model.Zxid;
 import io.zookit.status.Election;
 import io.zookit.status.EnsembleStatus;
@@ -8,6 +7,7 @@ import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -19,7 +19,18 @@ import org.jspecify.annotations.Nullable;
 /** Formats the status of an ensemble for a terminal. */
 final class StatusText {
     private static final List<String> HEADINGS = List.of(
-            "ID", "ADDRESS", "STATE", "ROLE", "ZXID", "LAG", "CLIENTS", "HEAP FREE", "DISK FREE", "DIGEST", "VERSION", "HISTORY");
+            "ID",
+            "ADDRESS",
+            "STATE",
+            "ROLE",
+            "ZXID",
+            "LAG",
+            "CLIENTS",
+            "HEAP FREE",
+            "DISK FREE",
+            "DIGEST",
+            "VERSION",
+            "HISTORY");
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
     private static final int ELECTIONS_SHOWN = 3;
     private static final int KIBI = 1024;
@@ -76,7 +87,9 @@ final class StatusText {
             return "-";
         }
         Duration age = Duration.ofSeconds(seconds);
-        return age.toHours() > 1 ? age.toHours() + " h" : age.toMinutes() > 1 ? age.toMinutes() + " min" : seconds + " s";
+        return age.toHours() > 1
+                ? age.toHours() + " h"
+                : age.toMinutes() > 1 ? age.toMinutes() + " min" : seconds + " s";
     }
 
     private static String cell(@Nullable Object value) {
