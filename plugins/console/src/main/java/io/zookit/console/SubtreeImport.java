@@ -5,9 +5,11 @@ import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.SequenceNumbers;
+import io.zookit.model.Stat;
 import io.zookit.model.SubtreeFormat;
 import io.zookit.model.SubtreeFormat.Entry;
 import io.zookit.model.ZnodePath;
+import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -164,14 +166,16 @@ final class SubtreeImport {
                 requests.add(ZnodeRequest.create(path, entry.data(), withAcl ? entry.acl() : Acl.OPEN_UNSAFE));
                 continue;
             }
-            boolean sameData = Arrays.equals(Znodes.check(value, path).readBuffer(), entry.data());
+            JuteReader live = Znodes.check(value, path);
+            boolean sameData = Arrays.equals(live.readBuffer(), entry.data());
+            Stat stat = live.readStat();
             boolean sameAcl = !withAcl || Znodes.check(acl, path).readAcls().equals(entry.acl());
             different += sameData && sameAcl ? 0 : 1;
             if (replace && !sameData) {
-                requests.add(ZnodeRequest.setData(path, entry.data(), ZnodeRequest.ANY_VERSION));
+                requests.add(ZnodeRequest.setData(path, entry.data(), stat.version()));
             }
             if (replace && !sameAcl) {
-                requests.add(ZnodeRequest.setAcl(path, entry.acl(), ZnodeRequest.ANY_VERSION));
+                requests.add(ZnodeRequest.setAcl(path, entry.acl(), stat.aversion()));
             }
         }
         return requests;

@@ -98,7 +98,8 @@ final class ServerHistory implements HistoryAccess {
         boolean recursive = flag(parameters, "recursive", false);
         Moment at = moment(parameters, "at");
         return query((history, fields) -> {
-            PastSubtree subtree = history.read(path, recursive, at);
+            PastSubtree subtree = history.read(
+                    path, recursive, at == null ? null : at.requirePast(Instant.ofEpochMilli(clock.wallMillis())));
             subtree.requireZnodes(path);
             long bytes = subtree.znodes().values().stream()
                     .mapToLong(PastZnode::heapBytes)
@@ -120,14 +121,12 @@ final class ServerHistory implements HistoryAccess {
         String path = path(parameters);
         boolean dryRun = flag(parameters, "dryRun", true);
         Moment chosen = moment(parameters, "deletion");
-        Moment before = chosen == null ? moment(parameters, "before") : Moment.ofZxid(chosen.value() + 1);
+        Moment before = moment(parameters, "before");
         long pauseMillis = 1000 * number(parameters, "pause", History.PAUSE_MILLIS / 1000, Integer.MAX_VALUE);
         return query((history, fields) -> {
-            DeletedSubtree deleted = history.lastDeletion(path, before, pauseMillis);
-            if (chosen != null
-                    && !chosen.equals(Moment.ofZxid(deleted.deletion().lastZxid()))) {
-                throw new HistoryException(Reason.NOT_FOUND, "No deletion of " + path + " ends at " + chosen + ".");
-            }
+            DeletedSubtree deleted = chosen == null
+                    ? history.lastDeletion(path, before, pauseMillis)
+                    : history.deletion(path, chosen.value(), pauseMillis);
             Undelete.Result result = Undelete.run(
                     responses -> server.connect(client, responses), scheme, credentials, deleted.subtree(), dryRun);
             if (!dryRun) {
@@ -239,8 +238,15 @@ final class ServerHistory implements HistoryAccess {
         return number;
     }
 
+    private boolean isInHistory(Moment moment) {
+        return Boolean.TRUE.equals(query((history, fields) -> fields.put("found", history.contains(moment)))
+                .get("found"));
+    }
+
     private @Nullable Moment moment(Map<String, String> parameters, String name) {
         String text = parameters.get(name);
-        return text == null ? null : Moment.parse(text, Instant.ofEpochMilli(clock.wallMillis()), ZoneOffset.UTC);
+        return text == null
+                ? null
+                : Moment.parse(text, Instant.ofEpochMilli(clock.wallMillis()), ZoneOffset.UTC, this::isInHistory);
     }
 }

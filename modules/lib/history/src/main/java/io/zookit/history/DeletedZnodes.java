@@ -6,12 +6,10 @@ import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the znodes that a deletion removed. Each znode is captured as it was just before it was deleted. The result
@@ -28,10 +26,15 @@ final class DeletedZnodes {
     private final String top;
     private final Deletion deletion;
     private final NavigableMap<String, PastZnode> deleted = new TreeMap<>();
+    private final boolean ofAllSessions;
+    private final ClientDeletes deletes = new ClientDeletes();
+    private long deletedAgain;
     private long nearby;
     private long firstNearbyZxid;
 
-    DeletedZnodes(Timeline timeline, String top, Deletion deletion) {
+    /** @param ofAllSessions whether the deletes of other sessions within the zxids of the deletion are collected too */
+    DeletedZnodes(Timeline timeline, String top, Deletion deletion, boolean ofAllSessions) {
+        this.ofAllSessions = ofAllSessions;
         this.timeline = timeline;
         this.top = top;
         this.deletion = deletion;
@@ -40,9 +43,9 @@ final class DeletedZnodes {
     /**
      * Replays the deletion and returns the znodes that it removed.
      *
-     * @param later a later deletion, made after the subtree was recreated, which the user may have meant instead
+     * @param withNearby whether other deletes at about the same time are reported
      */
-    DeletedSubtree collect(@Nullable Deletion later) {
+    DeletedSubtree collect(boolean withNearby) {
         Scope scope = new Scope(top, true, true);
         SubtreeState state = timeline.stateAt(scope, deletion.firstZxid() - 1);
         timeline.log()
@@ -64,11 +67,19 @@ final class DeletedZnodes {
                 }
             }
         }
-        List<String> notes = new ArrayList<>(notes());
-        if (later != null) {
-            notes.add("A later deletion of " + later.znodes() + " znodes below " + top + ", at "
-                    + Moment.ofTime(later.firstTime()) + ", is not included. To revert it, run: "
-                    + recoverCommand(later.firstZxid()));
+        List<String> notes = new ArrayList<>(withNearby ? notes() : List.of());
+        if (!ofAllSessions && mayBeginEarlier()) {
+            notes.add(
+                    "The history begins, or resumes after a gap, shortly before this deletion, and znodes had been deleted by then. They cannot be restored from this server. Try another member or a backup.");
+        }
+        if (!ofAllSessions
+                && !deleted.containsKey(top)
+                && timeline.range().gaps().stream().anyMatch(gap -> gap.afterZxid() >= deletion.lastZxid())) {
+            notes.add("The history has a gap after this deletion, which may hide more deletes. Try another member.");
+        }
+        if (deletedAgain > 0) {
+            notes.add(deletedAgain
+                    + " znodes were created with other data and deleted again. Only the first data is restored.");
         }
         return new DeletedSubtree(deletion, new PastSubtree(deletion.firstZxid() - 1, deleted, ancestors), notes);
     }
@@ -85,43 +96,69 @@ final class DeletedZnodes {
         }
         String next = deleted.ceilingKey(Scope.prefix(znode.path()));
         boolean isParent = next != null && Scope.isBelow(next, znode.path());
-        if ((isParent || change.header().sessionId() == deletion.sessionId())
-                && deleted.putIfAbsent(znode.path(), znode) == null) {
-            budget.add(znode.heapBytes());
+        boolean selected = ofAllSessions
+                ? change.type() == OpCode.DELETE && !Scope.isBelow(top, znode.path())
+                : change.header().sessionId() == deletion.sessionId();
+        if (isParent || selected) {
+            PastZnode first = deleted.putIfAbsent(znode.path(), znode);
+            if (first == null) {
+                budget.add(znode.heapBytes());
+            } else if (!znode.isEphemeral() && !Arrays.equals(first.data(), znode.data())) {
+                deletedAgain++;
+            }
         }
+    }
+
+    /** Returns whether deletes of the same mistake may precede the part of the history that holds the deletion. */
+    private boolean mayBeginEarlier() {
+        HistoryRange range = timeline.range();
+        long start = range.fromZxid();
+        for (HistoryRange.Gap gap : range.gaps()) {
+            start = gap.untilZxid() < deletion.firstZxid() ? gap.untilZxid() : start;
+        }
+        LoggedTxn first = timeline.log().firstAfter(start);
+        if (start == 0 || first == null || deletion.firstTime() - first.header().timeMillis() > NEARBY_MILLIS) {
+            return false;
+        }
+        // A stored cversion counts the children that were ever created.
+        NavigableMap<String, PastZnode> znodes =
+                timeline.stateAt(new Scope(top, true, false), start).znodes();
+        return znodes.values().stream()
+                        .mapToLong(znode -> znode.stat().cversion())
+                        .sum()
+                > znodes.keySet().stream()
+                        .filter(path -> !path.equals(top) && !ZnodePath.isReserved(path))
+                        .count();
     }
 
     private List<String> notes() {
         Scope scope = new Scope(top, true, false);
         long from = timeline.boundOf(Moment.ofTime(deletion.firstTime() - NEARBY_MILLIS));
-        timeline.log()
-                .replay(scope, Math.min(from, deletion.firstZxid()), deletion.lastZxid(), txn -> count(scope, txn));
+        timeline.log().replay(scope, 0, deletion.lastZxid(), txn -> count(scope, txn, from));
         if (nearby == 0) {
             return List.of();
         }
         return List.of("Not included: " + nearby + " other deletes below " + top + " during this deletion or the "
                 + NEARBY_MILLIS / 60_000 + " minutes before it. To revert them too, run: "
-                + recoverCommand(firstNearbyZxid));
+                + recoverCommand(top, Math.min(firstNearbyZxid, deletion.firstZxid())));
     }
 
-    private String recoverCommand(long firstZxid) {
+    static String recoverCommand(String top, long firstZxid) {
         String quoted = top.matches("[\\w/.-]+") ? top : "'" + top.replace("'", "'\\''") + "'";
-        return "zkTool.sh recover " + quoted + " --missing-only --at " + Zxid.text(firstZxid - 1);
+        return "zkTool.sh recover " + quoted + " --deleted-since " + Zxid.text(firstZxid);
     }
 
-    private void count(Scope scope, LoggedTxn logged) {
+    private void count(Scope scope, LoggedTxn logged, long afterZxid) {
         long zxid = logged.header().zxid();
-        if (zxid >= deletion.firstZxid() && logged.header().sessionId() == deletion.sessionId()) {
-            return;
-        }
-        Set<String> created = new HashSet<>();
+        long sessionId = logged.header().sessionId();
+        boolean own = zxid >= deletion.firstZxid() && sessionId == deletion.sessionId();
+        deletes.begin(logged.txn(), sessionId);
         for (Txn write : Writes.of(logged.txn())) {
             String path = Writes.path(write);
-            if (write instanceof Txn.Create) {
-                created.add(path);
-            } else if (write.type() == OpCode.DELETE
-                    && scope.contains(path)
-                    && !created.contains(path)
+            if (scope.contains(path)
+                    && deletes.losesData(write, sessionId)
+                    && !own
+                    && zxid > afterZxid
                     && !deleted.containsKey(path)) {
                 firstNearbyZxid = nearby++ == 0 ? zxid : firstNearbyZxid;
             }

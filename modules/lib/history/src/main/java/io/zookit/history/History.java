@@ -1,5 +1,6 @@
 package io.zookit.history;
 
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
@@ -55,6 +56,15 @@ public final class History {
     /** Returns the range of zxids and times that the history covers. */
     public HistoryRange range() {
         return query(Timeline::range);
+    }
+
+    /** Returns whether the log contains a zxid, or the range of the history includes a time. */
+    public boolean contains(Moment moment) {
+        if (!moment.isTime()) {
+            return query(current -> current.isLogged(moment.value()));
+        }
+        HistoryRange range = range();
+        return range.fromTime() <= moment.value() && moment.value() <= range.toTime();
     }
 
     /** Returns a message for each corrupt file that the queries have skipped. */
@@ -134,7 +144,8 @@ public final class History {
 
     /**
      * Finds the last deletion of a subtree. A deletion is a series of deletes by one session. If the path itself was
-     * never deleted, finds the last deletion among its descendants.
+     * never deleted, finds the deletion among its descendants. Fails with the command that restores all of them if
+     * several deletions may be meant.
      *
      * @param before only deletes before this moment are considered; {@code null} for all
      * @param pauseMillis the longest pause between two deletes of one deletion; after a longer pause, a new deletion
@@ -143,18 +154,60 @@ public final class History {
     public DeletedSubtree lastDeletion(String path, @Nullable Moment before, long pauseMillis) {
         Scope scope = new Scope(path, true, false);
         return query(current -> {
-            long last = before == null ? current.lastZxid() : current.boundOf(before.previous());
-            DeletionFinder finder = new DeletionFinder(scope, pauseMillis);
-            current.log().replay(scope, 0, Math.min(last, current.lastZxid()), finder);
+            DeletionFinder finder = find(current, scope, before, pauseMillis);
             Deletion deletion = finder.result();
             if (deletion == null) {
                 throw new HistoryException(
                         HistoryException.Reason.NOT_FOUND,
                         "No client deleted " + path + " or a znode below it. " + current.range());
             }
+            if (finder.ambiguousSince() >= 0) {
+                throw new HistoryException(
+                        HistoryException.Reason.NOT_FOUND,
+                        "There are several deletions below " + path
+                                + ", so nothing was restored. List them with undelete --list, and choose one with --deletion. To restore everything that is missing, run: "
+                                + DeletedZnodes.recoverCommand(path, finder.ambiguousSince()));
+            }
             current.requireUnbroken(deletion.firstZxid(), deletion.lastZxid());
-            return new DeletedZnodes(current, path, deletion).collect(finder.largestLater());
+            return new DeletedZnodes(current, path, deletion, false).collect(true);
         });
+    }
+
+    /** Returns the newest deletions within a subtree, oldest first. The parameters are those of {@link #lastDeletion}. */
+    public List<Deletion> deletions(String path, @Nullable Moment before, long pauseMillis) {
+        return query(current ->
+                find(current, new Scope(path, true, false), before, pauseMillis).deletions());
+    }
+
+    /** Returns the deletion within a subtree that ends with a zxid. */
+    public DeletedSubtree deletion(String path, long lastZxid, long pauseMillis) {
+        Deletion deletion = deletions(path, Moment.ofZxid(lastZxid + 1), pauseMillis).stream()
+                .filter(each -> each.lastZxid() == lastZxid)
+                .findFirst()
+                .orElseThrow(() -> new HistoryException(
+                        HistoryException.Reason.NOT_FOUND,
+                        "No deletion of " + path + " ends at zxid " + Zxid.text(lastZxid) + "."));
+        return query(current -> {
+            current.requireUnbroken(deletion.firstZxid(), lastZxid);
+            return new DeletedZnodes(current, path, deletion, false).collect(false);
+        });
+    }
+
+    /** Returns every znode of a subtree that a client has deleted at or after a moment, as it was when it was deleted. */
+    public DeletedSubtree deletedSince(String path, Moment since) {
+        return query(current -> {
+            long first = current.boundOf(since.previous()) + 1;
+            current.requireUnbroken(first, current.lastZxid());
+            return new DeletedZnodes(current, path, new Deletion(0, first, current.lastZxid(), 0, 0, 0, path), true)
+                    .collect(false);
+        });
+    }
+
+    private static DeletionFinder find(Timeline timeline, Scope scope, @Nullable Moment before, long pauseMillis) {
+        long last = before == null ? timeline.lastZxid() : timeline.boundOf(before.previous());
+        DeletionFinder finder = new DeletionFinder(scope, pauseMillis);
+        timeline.log().replay(scope, 0, Math.min(last, timeline.lastZxid()), finder);
+        return finder;
     }
 
     private <T> T query(Function<Timeline, T> query) {

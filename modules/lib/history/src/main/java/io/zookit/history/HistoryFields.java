@@ -98,6 +98,7 @@ public final class HistoryFields {
         fields.put("time", deletion.firstTime());
         fields.put("session", "0x" + Long.toHexString(deletion.sessionId()));
         fields.put("znodes", deletion.znodes());
+        fields.put("root", deletion.root());
         return fields;
     }
 }

@@ -4,12 +4,9 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +18,7 @@ import java.util.regex.Pattern;
 public record Moment(long value, boolean isTime) {
     /** The forms that {@link #parse} accepts. */
     public static final String FORMS =
-            "a zxid (0x1000004d2), a time (2030-01-31T14:05:00Z, '2030-01-31 14:05', 14:05) or an age (90s, 10m, 2h, 1d)";
+            "a zxid (0x1000004d2), a time (2030-01-31T14:05:00Z, a Unix time, the output of date, '2030-01-31 14:05', 14:05) or an age (90s, 10m, 2h, 1d)";
 
     private static final Pattern AGE = Pattern.compile("-?([0-9]{1,6}) ?([smhd])( ago)?");
 
@@ -36,22 +33,59 @@ public record Moment(long value, boolean isTime) {
     }
 
     /**
-     * Parses one of the {@link #FORMS}. A number without {@code 0x} is a decimal zxid, as client libraries print it.
+     * Parses one of the {@link #FORMS}. A decimal number is a zxid if the history contains it, and otherwise a Unix time.
      *
      * @param zone the zone of a time without an offset
-     * @throws HistoryException if the text is invalid
+     * @param isInHistory tests whether the history contains a zxid or covers a time
+     * @throws HistoryException if the text is invalid or ambiguous
      */
-    public static Moment parse(String text, Instant now, ZoneId zone) {
+    public static Moment parse(String given, Instant now, ZoneId zone, Predicate<Moment> isInHistory) {
+        // Accept a whole line of stat, such as "mZxid = 0x5".
+        String text = given.replaceAll("\\h+", " ").strip().replaceFirst("(?i)^([a-z]+ = |zxid:? )", "");
         try {
             if (text.matches("0[xX][0-9a-fA-F]+")) {
                 return ofZxid(Long.parseLong(text.substring(2), 16));
             }
-            return text.matches("[0-9]+")
-                    ? ofZxid(Long.parseLong(text))
-                    : ofTime(time(text, now, zone).toEpochMilli());
+            if (text.matches("[0-9]+")) {
+                return number(text, isInHistory);
+            }
+            return ofTime(
+                    text.matches("@[0-9]+(\\.[0-9]+)?|[0-9]+\\.[0-9]+")
+                            ? TimeText.unixMillis(text.replace("@", ""))
+                            : time(text, now, zone).toEpochMilli());
         } catch (NumberFormatException | DateTimeException | ArithmeticException invalid) {
             throw new HistoryException(HistoryException.Reason.INVALID, "'" + text + "' is not " + FORMS + ".");
         }
+    }
+
+    private static Moment number(String text, Predicate<Moment> isInHistory) {
+        Moment zxid = ofZxid(Long.parseLong(text));
+        Moment time = ofTime(TimeText.unixMillis(text));
+        if (!isInHistory.test(zxid)) {
+            return time;
+        }
+        if (isInHistory.test(time)) {
+            throw new HistoryException(
+                    HistoryException.Reason.INVALID,
+                    text + " is both a zxid and a Unix time in this history. Use " + Zxid.text(zxid.value()) + " or @"
+                            + text + ".");
+        }
+        return zxid;
+    }
+
+    /**
+     * Returns this moment, which must not be a time in the future.
+     *
+     * @throws HistoryException if it is
+     */
+    public Moment requirePast(Instant now) {
+        if (isTime && value > now.toEpochMilli()) {
+            throw new HistoryException(
+                    HistoryException.Reason.INVALID,
+                    this
+                            + " is in the future. A time without a zone is local time, so append Z to a UTC time. A decimal number is a Unix time unless the history contains that zxid.");
+        }
+        return this;
     }
 
     private static Instant time(String text, Instant now, ZoneId zone) {
@@ -66,17 +100,7 @@ public record Moment(long value, boolean isTime) {
                     };
             return now.minus(Long.parseLong(age.group(1)), unit);
         }
-        // Server logs separate the milliseconds with a comma.
-        String iso = text.replace(' ', 'T').replace(',', '.');
-        if (!iso.contains("T")) {
-            LocalDateTime local = iso.contains(":")
-                    ? LocalDate.ofInstant(now, zone).atTime(LocalTime.parse(iso))
-                    : LocalDate.parse(iso).atStartOfDay();
-            return local.atZone(zone).toInstant();
-        }
-        return iso.matches(".*T.*[-+Z].*")
-                ? OffsetDateTime.parse(iso).toInstant()
-                : LocalDateTime.parse(iso).atZone(zone).toInstant();
+        return TimeText.parse(text, now, zone);
     }
 
     /** Returns the moment one zxid or one millisecond earlier. */

@@ -282,6 +282,11 @@ final class Timeline {
         return new HistoryRange(from, Math.min(timeAfter(from), toTime), to, toTime, gaps);
     }
 
+    /** Returns whether the log contains a transaction. */
+    boolean isLogged(long zxid) {
+        return log.runs().stream().anyMatch(run -> run.first() <= zxid && zxid <= run.last());
+    }
+
     private long lastLoggedZxid() {
         return log.runs().isEmpty() ? -1 : log.runs().get(log.runs().size() - 1).last();
     }
@@ -311,14 +316,19 @@ final class Timeline {
     /** Returns the zxid of the state at a moment. */
     long zxidOf(Moment moment) {
         long zxid = boundOf(moment);
+        // A zxid between two epochs, or below the first one, is a mistake rather than the state before it.
+        if (!moment.isTime() && !isLogged(zxid) && !isLogged(zxid + 1) && !stored.contains(zxid)) {
+            throw unreachable(moment.toString());
+        }
         for (int i = 0; moment.isTime() && i < spans.size(); i++) {
             // The time of the snapshot at the start of a span is unknown, so a time that precedes the span's first
             // logged transaction may fall into a gap.
             long first = spans.get(i).first();
-            boolean beforeSpan = first != 0
-                    && zxid >= first
-                    && log.runs().stream().noneMatch(run -> run.first() <= zxid && run.last() >= first)
-                    && moment.value() < timeAfter(first);
+            boolean beforeSpan = zxid >= first
+                    && (first == 0
+                            ? !isLogged(zxid) && moment.value() < timeAfter(0)
+                            : log.runs().stream().noneMatch(run -> run.first() <= zxid && run.last() >= first)
+                                    && moment.value() < timeAfter(first));
             if (beforeSpan && (i == 0 || hasGapBefore(i))) {
                 throw unreachable(moment.toString());
             }

@@ -17,7 +17,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -88,6 +90,11 @@ public final class Undelete {
                 existing++;
             }
         });
+        if (existing > 0) {
+            notes.add(
+                    existing
+                            + " znodes exist again and are left alone, even if their data differs. Use zkTool.sh undelete to compare or overwrite them.");
+        }
         if (dryRun) {
             created.addAll(missing);
         } else {
@@ -97,8 +104,9 @@ public final class Undelete {
             raiseCounters(all);
         }
         if (notRaised > 0) {
-            notes.add(notRaised + " data versions or sequence counters could not be restored. That requires all"
-                    + " permissions on the znode, room in its quota, and a leader that supports it.");
+            notes.add(
+                    notRaised + " data versions or sequence counters could not be restored. That requires all"
+                            + " permissions on the znode, room in its quota, a leader that supports it, and that no other client writes the znode first.");
         }
         List<String> paths =
                 created.stream().limit(PATHS_MAX).map(PastZnode::path).toList();
@@ -116,8 +124,27 @@ public final class Undelete {
             }
         });
         List<PastZnode> fresh = created.subList(first, created.size());
-        each(fresh.stream().filter(znode -> versionToRaise(znode) > 0).toList(), this::sendVersion, this::countFailure);
-        each(fresh.stream().filter(Undelete::isLarge).toList(), this::sendData, this::requireSuccess);
+        Set<String> raised = new HashSet<>();
+        each(
+                fresh.stream().filter(znode -> versionToRaise(znode) > 0).toList(),
+                this::sendVersion,
+                (znode, response) -> {
+                    long failures = notRaised;
+                    countFailure(znode, response);
+                    if (notRaised == failures) {
+                        raised.add(znode.path());
+                    }
+                });
+        each(
+                fresh.stream().filter(Undelete::isLarge).toList(),
+                znode -> sendData(znode, raised.contains(znode.path()) ? versionToRaise(znode) : 0),
+                (znode, response) -> {
+                    if (response.error() == ErrorCode.BAD_VERSION.code()) {
+                        notes.add(znode.path() + " was changed by another client, and keeps the newer data.");
+                    } else {
+                        requireSuccess(znode, response);
+                    }
+                });
     }
 
     /**
@@ -221,12 +248,16 @@ public final class Undelete {
         }
     }
 
-    private void sendData(PastZnode znode) {
-        session.send(OpCode.SET_DATA, request -> writeSetData(request, znode.path(), znode.data(), -1));
+    private void sendData(PastZnode znode, int version) {
+        session.send(OpCode.SET_DATA, request -> writeSetData(request, znode.path(), znode.data(), version));
     }
 
     private void sendVersion(PastZnode znode) {
         session.send(OpCode.MULTI, request -> {
+            // Raising the version writes the data, so it must fail if another client has written since the create.
+            writePartHeader(request, OpCode.CHECK);
+            request.writeString(znode.path());
+            request.writeInt(0);
             writePartHeader(request, OpCode.SET_DATA);
             String path = RestorePaths.of(RestorePaths.VERSION, znode.path());
             writeSetData(request, path, isLarge(znode) ? null : znode.data(), versionToRaise(znode));

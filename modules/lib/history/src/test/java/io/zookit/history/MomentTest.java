@@ -12,7 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MomentTest {
     private static Moment parse(String text) {
-        return Moment.parse(text, Instant.parse("2030-01-31T12:00:00Z"), ZoneOffset.ofHours(2));
+        return Moment.parse(
+                text,
+                Instant.parse("2030-01-31T12:00:00Z"),
+                ZoneOffset.ofHours(2),
+                Moment.ofZxid(0x100000001L)::equals);
     }
 
     @ParameterizedTest
@@ -21,6 +25,14 @@ class MomentTest {
             value = {
                 "0x1000004d2|zxid 0x1000004d2",
                 "4294967297|zxid 0x100000001",
+                "1896091200|2030-01-31T12:00:00Z",
+                "1896091200250|2030-01-31T12:00:00.250Z",
+                "@1896091200.5|2030-01-31T12:00:00.500Z",
+                "mZxid = 0x5|zxid 0x5",
+                "mtime = Wed Jan 30 14:05:01 CET 2030|2030-01-30T13:05:01Z",
+                "Tue Jan  8 02:05:01 PM UTC 2030|2030-01-08T14:05:01Z",
+                "Wed, 30 Jan 2030 14:05:01 +0100|2030-01-30T13:05:01Z",
+                "Wed Jan 30 14:05:01 GMT+03:00 2030|2030-01-30T11:05:01Z",
                 "10m|2030-01-31T11:50:00Z",
                 "2d ago|2030-01-29T12:00:00Z",
                 "13:05|2030-01-31T11:05:00Z",
@@ -34,7 +46,18 @@ class MomentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "noon", "0x", "0xffffffffffffffff", "-5", "25:00", "2030-02-30", "1000004d2"})
+    @ValueSource(
+            strings = {
+                "",
+                "noon",
+                "Wed Jan 30 14:05:01 CST 2030",
+                "0x",
+                "0xffffffffffffffff",
+                "-5",
+                "25:00",
+                "2030-02-30",
+                "1000004d2"
+            })
     void invalidForms(String text) {
         assertEquals(
                 HistoryException.Reason.INVALID,

@@ -5,6 +5,7 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -89,8 +90,11 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
 
     /** Starts connecting. */
     Client open(Consumer<SessionState> listener) {
+        Map<String, String> settings = new HashMap<>(properties);
+        // A drained member accepts only administrative sessions.
+        settings.putIfAbsent(ClientOptions.ADMINISTRATIVE, "true");
         Client client = Client.connect(
-                ClientOptions.of(servers).withStateListener(listener).withProperties(properties));
+                ClientOptions.of(servers).withStateListener(listener).withProperties(settings));
         for (Credentials each : credentials) {
             // A rejection ends the session, which the listener observes.
             var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));

@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.EphemeralOwner;
@@ -22,15 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class ExtraZnodeFinder {
     private static final int STATS_MAX = 1_000;
 
+    private record Found(String path, int version) {}
+
     private final RestoreTarget target;
+    private final long startZxid;
     private final Set<String> wanted;
 
     /** Parents precede their children. */
-    private final List<String> found = new ArrayList<>();
+    private final List<Found> found = new ArrayList<>();
 
-    private final Set<String> aboveEphemerals = new HashSet<>();
+    private final Set<String> undeletable = new HashSet<>();
+    private final ZnodeTally concurrent = new ZnodeTally();
 
-    ExtraZnodeFinder(RestoreTarget target, Set<String> wanted) {
+    /** @param startZxid znodes that were written after this zxid must not be deleted */
+    ExtraZnodeFinder(RestoreTarget target, Set<String> wanted, long startZxid) {
+        this.startZxid = startZxid;
         this.target = target;
         this.wanted = wanted;
     }
@@ -55,16 +62,29 @@ final class ExtraZnodeFinder {
             return;
         }
         if (EphemeralOwner.isSession(stat.ephemeralOwner())) {
-            String parent = ZnodePath.parent(path);
-            while (aboveEphemerals.add(parent)) {
-                parent = ZnodePath.parent(parent);
-            }
+            keepWithAncestors(path);
             return;
         }
-        found.add(path);
+        if (stat.mzxid() > startZxid) {
+            keepWithAncestors(path);
+            concurrent.add(path);
+        }
+        found.add(new Found(path, stat.version()));
         if (stat.numChildren() > 0) {
             parents.add(path);
         }
+    }
+
+    private void keepWithAncestors(String path) {
+        String kept = path;
+        while (undeletable.add(kept)) {
+            kept = ZnodePath.parent(kept);
+        }
+    }
+
+    /** Returns a message about the znodes that other clients have written during the restore. */
+    List<String> conflicts() {
+        return concurrent.messages("were written by other clients during the restore", "They were not deleted.");
     }
 
     private List<String> newerChildren(String parent) {
@@ -84,11 +104,12 @@ final class ExtraZnodeFinder {
 
     /**
      * Visits the paths found, children before their parents. The visitor's second argument is true if the znode can be
-     * deleted, which requires that it has no ephemeral descendant.
+     * deleted, which requires that it has no ephemeral or newly written descendant.
      */
-    void forEachChildFirst(BiConsumer<String, Boolean> visitor) {
+    void forEachChildFirst(BiConsumer<Change.Delete, Boolean> visitor) {
         for (int i = found.size() - 1; i >= 0; i--) {
-            visitor.accept(found.get(i), !aboveEphemerals.contains(found.get(i)));
+            Found each = found.get(i);
+            visitor.accept(new Change.Delete(each.path(), each.version()), !undeletable.contains(each.path()));
         }
     }
 }

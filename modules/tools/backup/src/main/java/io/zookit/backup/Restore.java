@@ -96,6 +96,12 @@ public final class Restore {
         private @Nullable SavedZnode root;
         private long created;
         private long overwritten;
+        private int rootAversion;
+
+        /** Znodes that other clients write after this zxid are left alone. */
+        private final long startZxid;
+
+        private final ZnodeTally conflicts = new ZnodeTally();
 
         Run(Path file, RestoreOptions options, PathMapping placement, RestoreTarget target) {
             this.file = file;
@@ -105,6 +111,7 @@ public final class Restore {
             this.transactions = new TransactionBatcher(target.client());
             this.rootExists = target.stat(ZnodePath.ROOT) != null;
             this.empty = isEmpty(placement.first());
+            this.startZxid = target.currentZxid();
         }
 
         RestoreSummary restore(BackupSummary summary, List<String> warnings) throws IOException {
@@ -112,7 +119,7 @@ public final class Restore {
             inBatches(false, this::write);
             transactions.finish();
             CounterAdvance counters = new CounterAdvance(target, transactions, options.numbersMax());
-            VersionAdvance versions = new VersionAdvance(target, transactions, options.versionMargin());
+            VersionAdvance versions = new VersionAdvance(target, options.versionMargin());
             inBatches(false, batch -> {
                 List<MappedZnode> written = batch.stream()
                         .filter(each -> !isReserved(each) && !isQuotaUsage(each))
@@ -125,7 +132,8 @@ public final class Restore {
             inBatches(true, this::write);
             // The root's ACL comes last, because that ACL may deny this session's credentials any further write.
             if (root != null && options.withAcls()) {
-                transactions.setAcls(List.of(creation(new MappedZnode(ZnodePath.ROOT, root))));
+                transactions.setAcls(List.of(new TransactionBatcher.AclChange(
+                        creation(new MappedZnode(ZnodePath.ROOT, root)), rootAversion)));
             }
             transactions.finish();
             List<String> notes = new ArrayList<>(counters.notes());
@@ -133,6 +141,9 @@ public final class Restore {
                     "with a TTL were restored as persistent znodes",
                     "To keep TTLs, set extendedTypesEnabled=true on the servers."));
             notes.addAll(reserved.messages("were skipped", "Paths below " + RestorePaths.ROOT + " are reserved."));
+            notes.addAll(
+                    conflicts.messages("were changed by other clients during the restore", "They were left alone."));
+            notes.addAll(versions.conflicts());
             warnings.addAll(versions.warnings());
             return new RestoreSummary(summary, created, overwritten, List.copyOf(notes), List.copyOf(warnings));
         }
@@ -195,15 +206,21 @@ public final class Restore {
             List<@Nullable Stat> stats = options.overwriting()
                     ? target.stats(batch.stream().map(MappedZnode::path).toList())
                     : List.of();
-            List<Change.Create> newAcls = new ArrayList<>();
+            List<TransactionBatcher.AclChange> newAcls = new ArrayList<>();
             for (int i = 0; i < batch.size(); i++) {
                 MappedZnode placed = batch.get(i);
                 Stat existing = options.overwriting() ? stats.get(i) : null;
+                if (existing == null && isExistingRoot(placed)) {
+                    existing = target.stat(ZnodePath.ROOT);
+                }
                 if (isReserved(placed)) {
                     reserved.add(placed.path());
-                } else if (isExistingRoot(placed)) {
+                } else if (existing != null && existing.mzxid() > startZxid && !isQuotaUsage(placed)) {
+                    conflicts.add(placed.path());
+                } else if (existing != null && isExistingRoot(placed)) {
                     root = placed.znode();
-                    transactions.add(new Change.SetData(ZnodePath.ROOT, root.data()));
+                    rootAversion = existing.aversion();
+                    transactions.add(new Change.SetData(ZnodePath.ROOT, root.data(), existing.version()));
                 } else if (existing == null) {
                     create(placed);
                 } else if (EphemeralOwner.isSession(existing.ephemeralOwner())) {
@@ -214,12 +231,12 @@ public final class Restore {
                     overwritten++;
                 } else {
                     transactions.add(
-                            new Change.SetData(placed.path(), placed.znode().data()));
-                    newAcls.add(creation(placed));
+                            new Change.SetData(placed.path(), placed.znode().data(), existing.version()));
+                    newAcls.add(new TransactionBatcher.AclChange(creation(placed), existing.aversion()));
                     overwritten++;
                 }
             }
-            if (options.withAcls()) {
+            if (options.withAcls() && !newAcls.isEmpty()) {
                 transactions.setAcls(newAcls);
             }
             progress.read(created + overwritten);

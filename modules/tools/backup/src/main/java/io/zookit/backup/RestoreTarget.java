@@ -88,10 +88,29 @@ final class RestoreTarget implements AutoCloseable {
             return ErrorCode.OK;
         } catch (ClientException failure) {
             return switch (failure.code()) {
-                case NO_NODE, NO_AUTH, NODE_EXISTS, QUOTA_EXCEEDED, UNIMPLEMENTED, NO_CHILDREN_FOR_EPHEMERALS ->
-                    failure.code();
+                case NO_NODE,
+                        NO_AUTH,
+                        BAD_VERSION,
+                        NODE_EXISTS,
+                        QUOTA_EXCEEDED,
+                        UNIMPLEMENTED,
+                        NO_CHILDREN_FOR_EPHEMERALS -> failure.code();
                 default -> throw failure;
             };
+        }
+    }
+
+    /** Returns the last zxid that the server has applied, or {@link Long#MAX_VALUE} if it does not report one. */
+    long currentZxid() {
+        try {
+            long zxid = Client.await(rootClient.getTogether(RestoreExtensionProbe.probe()))
+                    .zxid();
+            return zxid > 0 ? zxid : Long.MAX_VALUE;
+        } catch (ClientException failure) {
+            if (failure.code() == ErrorCode.UNIMPLEMENTED) {
+                return Long.MAX_VALUE;
+            }
+            throw failure;
         }
     }
 

@@ -14,8 +14,10 @@ import io.zookit.model.ZnodePath;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -51,6 +53,10 @@ public final class SubtreeRestore implements AutoCloseable {
         UPDATE,
         /** The znode exists and is left unchanged. */
         KEEP,
+        /** The znode was deleted and has been created again with other data or another ACL, which are kept. */
+        DIFFERENT,
+        /** Another client has written or deleted the znode during the restore, so it is left alone. */
+        CONFLICT,
         /** The znode is not part of the earlier state and is deleted. */
         DELETE,
         /** The znode is not part of the earlier state but is kept. */
@@ -73,12 +79,19 @@ public final class SubtreeRestore implements AutoCloseable {
      * An earlier state.
      *
      * @param ancestors znodes that are created if they are missing, but never changed
+     * @param zxid the last transaction that the state reflects
      * @param versionMargin the amount added to the data version of each created znode that was ever modified
      */
-    public record Source(List<ZnodeImage> znodes, List<ZnodeImage> ancestors, int versionMargin) {}
+    public record Source(List<ZnodeImage> znodes, List<ZnodeImage> ancestors, long zxid, int versionMargin) {}
 
     private final Connection connection;
     private final RestoreTarget target;
+
+    /** The zxid at which the first run began, or -1. Later writes of other clients are never replaced. */
+    private long startZxid = -1;
+
+    /** The ACL version of each znode when a run first found it. An ACL change has no zxid. */
+    private final Map<String, Integer> firstAversions = new HashMap<>();
 
     /** Starts connecting. Paths are relative to the chroot of the connection, if it has one. */
     public SubtreeRestore(Connection connection) {
@@ -97,6 +110,9 @@ public final class SubtreeRestore implements AutoCloseable {
         try {
             // The connected server may lag behind the server from whose history the earlier state was read.
             Client.await(target.client().sync(ZnodePath.ROOT));
+            if (startZxid < 0) {
+                startZxid = target.currentZxid();
+            }
             return new Run(source, mode, dryRun, steps).restore();
         } catch (ClientException failure) {
             throw new BackupException(
@@ -116,7 +132,12 @@ public final class SubtreeRestore implements AutoCloseable {
     }
 
     /** The decision for one znode. */
-    private record Step(MappedZnode znode, Action action, boolean newData, boolean newAcl, int children) {}
+    private record Step(
+            MappedZnode znode,
+            Action action,
+            boolean newData,
+            boolean newAcl,
+            @Nullable Stat stat) {}
 
     private final class Run {
         private final Mode mode;
@@ -133,12 +154,16 @@ public final class SubtreeRestore implements AutoCloseable {
         private final VersionAdvance versions;
         private final ZnodeTally withoutTtl = new ZnodeTally();
         private final ZnodeTally skipped = new ZnodeTally();
+        private final ZnodeTally different = new ZnodeTally();
+        private final ZnodeTally conflicts = new ZnodeTally();
+        private final long stateZxid;
 
         Run(Source source, Mode mode, boolean dryRun, BiConsumer<Action, String> steps) {
             this.mode = mode;
             this.dryRun = dryRun;
             this.steps = steps;
-            this.versions = new VersionAdvance(target, transactions, source.versionMargin());
+            this.versions = new VersionAdvance(target, source.versionMargin());
+            this.stateZxid = source.zxid();
             source.ancestors().forEach(image -> ancestors.add(image.path()));
             for (List<ZnodeImage> images : List.of(source.ancestors(), source.znodes())) {
                 images.forEach(image -> znodes.add(new MappedZnode(image.path(), image.saved())));
@@ -149,12 +174,16 @@ public final class SubtreeRestore implements AutoCloseable {
         List<String> restore() {
             List<List<MappedZnode>> batches = batches();
             batches.forEach(this::restore);
+            List<String> notes = new ArrayList<>();
             if (mode != Mode.CREATE_MISSING) {
                 Set<String> wanted = new HashSet<>();
                 znodes.forEach(znode -> wanted.add(znode.path()));
-                ExtraZnodeFinder newer = new ExtraZnodeFinder(target, wanted);
+                ExtraZnodeFinder newer = new ExtraZnodeFinder(target, wanted, startZxid);
                 withChildren.forEach(newer::findBelow);
-                newer.forEachChildFirst((path, deletable) -> newer(path, deletable && mode == Mode.MIRROR));
+                newer.forEachChildFirst((delete, deletable) -> newer(delete, deletable && mode == Mode.MIRROR));
+                if (mode == Mode.MIRROR) {
+                    notes.addAll(newer.conflicts());
+                }
                 transactions.finish();
             }
             // Creating a child advances its parent's sequence counter, so the sequence counters are adjusted last.
@@ -164,20 +193,28 @@ public final class SubtreeRestore implements AutoCloseable {
                         .filter(znode -> !childless.contains(znode.path()))
                         .toList()));
             }
-            List<String> notes = new ArrayList<>(counters.notes(ADVICE));
+            notes.addAll(
+                    different.messages(
+                            "exist again with other data or ACLs and were not restored",
+                            "To replace them, use undelete --overwrite, or recover without --missing-only. To keep both, use export and restore --path."));
+            notes.addAll(
+                    conflicts.messages("were changed by other clients during the restore", "They were left alone."));
+            notes.addAll(versions.conflicts());
+            notes.addAll(counters.notes(ADVICE));
             notes.addAll(versions.warnings());
             notes.addAll(withoutTtl.messages(
                     "with a TTL become persistent", "To keep TTLs, set extendedTypesEnabled=true on the servers."));
             notes.addAll(skipped.messages(
-                    "are below a znode that is now ephemeral", "Run the command again after its session has ended."));
+                    "are below a znode that is now ephemeral or was just deleted",
+                    "Run the command again when the parent can be created."));
             return notes;
         }
 
-        private void newer(String path, boolean delete) {
+        private void newer(Change.Delete change, boolean delete) {
             if (delete && !dryRun) {
-                transactions.add(new Change.Delete(path));
+                transactions.add(change);
             }
-            steps.accept(delete ? Action.DELETE : Action.KEEP_NEWER, path);
+            steps.accept(delete ? Action.DELETE : Action.KEEP_NEWER, change.path());
         }
 
         private List<List<MappedZnode>> batches() {
@@ -208,7 +245,13 @@ public final class SubtreeRestore implements AutoCloseable {
                 if (!isAncestor || step.action() == Action.CREATE) {
                     steps.accept(step.action(), path);
                 }
-                if (!isAncestor && step.children() > 0) {
+                if (step.action() == Action.DIFFERENT) {
+                    different.add(path);
+                } else if (step.action() == Action.CONFLICT) {
+                    conflicts.add(path);
+                }
+                Stat stat = step.stat();
+                if (!isAncestor && stat != null && stat.numChildren() > 0) {
                     withChildren.add(path);
                 }
                 if (step.action() == Action.SKIP) {
@@ -233,13 +276,21 @@ public final class SubtreeRestore implements AutoCloseable {
                 if (stat == null && childless.contains(ZnodePath.parent(znode.path()))) {
                     action = Action.SKIP;
                     childless.add(znode.path());
-                } else if (stat != null && EphemeralOwner.isSession(stat.ephemeralOwner())) {
+                } else if (stat == null
+                        && firstAversions.containsKey(znode.path())
+                        && !ancestors.contains(znode.path())) {
+                    action = Action.CONFLICT;
                     childless.add(znode.path());
-                } else if (stat != null && mode != Mode.CREATE_MISSING && !ancestors.contains(znode.path())) {
+                } else if (stat != null && EphemeralOwner.isSession(stat.ephemeralOwner())) {
+                    action = Action.DIFFERENT;
+                    childless.add(znode.path());
+                } else if (stat != null
+                        && !ancestors.contains(znode.path())
+                        && (mode != Mode.CREATE_MISSING || stat.czxid() > stateZxid)) {
                     decided.add(compareContent(znode, stat));
                     continue;
                 }
-                decided.add(CompletableFuture.completedFuture(new Step(znode, action, false, false, 0)));
+                decided.add(CompletableFuture.completedFuture(new Step(znode, action, false, false, null)));
             }
             return decided.stream().map(Client::await).toList();
         }
@@ -250,6 +301,7 @@ public final class SubtreeRestore implements AutoCloseable {
          */
         private CompletableFuture<Step> compareContent(MappedZnode znode, Stat stat) {
             SavedZnode saved = znode.znode();
+            int aversion = firstAversions.computeIfAbsent(znode.path(), path -> stat.aversion());
             CompletableFuture<Boolean> sameData = stat.dataLength() != saved.dataBytes()
                     ? CompletableFuture.completedFuture(false)
                     : target.client()
@@ -257,8 +309,20 @@ public final class SubtreeRestore implements AutoCloseable {
                             .thenApply((Data live) -> Arrays.equals(live.bytes(), saved.data()));
             return sameData.thenCombine(target.client().accessList(znode.path()), (Boolean same, AccessList live) -> {
                 boolean newAcl = !live.entries().equals(acl(saved));
-                Action action = same && !newAcl ? Action.KEEP : Action.UPDATE;
-                return new Step(znode, action, !same, newAcl, stat.numChildren());
+                if (same && !newAcl) {
+                    return new Step(znode, Action.KEEP, false, false, stat);
+                }
+                if (mode == Mode.CREATE_MISSING) {
+                    // Clients create parents with null or with empty data, which mean the same.
+                    boolean empty = !newAcl && stat.dataLength() == 0 && saved.dataBytes() == 0;
+                    return new Step(znode, empty ? Action.KEEP : Action.DIFFERENT, false, false, stat);
+                }
+                boolean concurrent = stat.czxid() > startZxid
+                        || (!same && stat.mzxid() > startZxid)
+                        || (newAcl && stat.aversion() != aversion);
+                return concurrent
+                        ? new Step(znode, Action.CONFLICT, false, false, stat)
+                        : new Step(znode, Action.UPDATE, !same, newAcl, stat);
             });
         }
 
@@ -266,7 +330,7 @@ public final class SubtreeRestore implements AutoCloseable {
         private boolean write(List<Step> decided, boolean lastAttempt) {
             TransactionBatcher batch = new TransactionBatcher(target.client(), ADVICE);
             List<MappedZnode> created = new ArrayList<>();
-            List<Change.Create> newAcls = new ArrayList<>();
+            List<TransactionBatcher.AclChange> newAcls = new ArrayList<>();
             try {
                 for (Step step : decided) {
                     SavedZnode saved = step.znode().znode();
@@ -274,18 +338,22 @@ public final class SubtreeRestore implements AutoCloseable {
                         batch.add(creation(saved));
                         created.add(step.znode());
                     }
-                    if (step.newData()) {
-                        batch.add(new Change.SetData(saved.path(), saved.data()));
+                    Stat stat = step.stat();
+                    if (stat != null && step.newData()) {
+                        batch.add(new Change.SetData(saved.path(), saved.data(), stat.version()));
                     }
-                    if (step.newAcl()) {
-                        newAcls.add(creation(saved));
+                    if (stat != null && step.newAcl()) {
+                        newAcls.add(new TransactionBatcher.AclChange(creation(saved), stat.aversion()));
                     }
                 }
                 batch.setAcls(newAcls);
                 batch.finish();
             } catch (BackupException rejected) {
                 ErrorCode code = batch.failure();
-                if (lastAttempt || (code != ErrorCode.NODE_EXISTS && code != ErrorCode.NO_NODE)) {
+                if (lastAttempt
+                        || (code != ErrorCode.NODE_EXISTS
+                                && code != ErrorCode.NO_NODE
+                                && code != ErrorCode.BAD_VERSION)) {
                     throw rejected;
                 }
                 return false;

@@ -27,6 +27,9 @@ final class TransactionBatcher {
     /** The estimated overhead of a change, and of an ACL entry. */
     private static final int OTHER_BYTES = 64;
 
+    /** The path and new ACL of a znode, and the ACL version that it must have. */
+    record AclChange(Change.Create like, int aversion) {}
+
     private record PendingMulti(List<Change> changes, CompletableFuture<?> response) {}
 
     private final Client client;
@@ -78,10 +81,12 @@ final class TransactionBatcher {
     private void addAlone(Change change) {
         if (change instanceof Change.Create create && create.data() != null) {
             addTogether(new Change.Create(create.path(), null, create.mode(), create.acl(), create.ttlMillis()));
-            add(new Change.SetData(create.path(), create.data()));
+            // Wait for the create. If it fails, the znode belongs to another client.
+            finish();
+            add(new Change.SetData(create.path(), create.data(), 0));
         } else if (change instanceof Change.SetData set) {
             send();
-            send(List.of(change), client.set(set.path(), set.data(), Client.ANY_VERSION));
+            send(List.of(change), client.set(set.path(), set.data(), set.version()));
         } else {
             addTogether(change);
         }
@@ -91,11 +96,12 @@ final class TransactionBatcher {
      * Sets the ACL of each given create operation on the existing znode at its path, after all earlier changes. A multi
      * cannot contain setACL, so these are separate, pipelined requests.
      */
-    void setAcls(List<Change.Create> like) {
-        send();
+    void setAcls(List<AclChange> changes) {
+        finish();
         List<PendingMulti> sent = new ArrayList<>();
-        for (Change.Create each : like) {
-            CompletableFuture<Stat> changed = client.setAccessList(each.path(), each.acl(), Client.ANY_VERSION);
+        for (AclChange change : changes) {
+            Change.Create each = change.like();
+            CompletableFuture<Stat> changed = client.setAccessList(each.path(), each.acl(), change.aversion());
             sent.add(new PendingMulti(List.of(each), changed));
         }
         sent.forEach(this::await);
@@ -145,6 +151,7 @@ final class TransactionBatcher {
         String why =
                 switch (code) {
                     case NODE_EXISTS -> "another client created it during the restore";
+                    case BAD_VERSION -> "another client changed it during the restore";
                     case NO_NODE -> "the znode or its parent does not exist";
                     case NO_AUTH -> "permission denied; use the superuser's credentials";
                     case INVALID_ACL ->

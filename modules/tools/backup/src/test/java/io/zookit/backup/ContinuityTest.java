@@ -17,6 +17,7 @@ import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.model.PersistedStat;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Zxid;
@@ -30,6 +31,7 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,6 +225,63 @@ class ContinuityTest {
         write(1, znode(RestorePaths.COUNTER + "/victim/planted", 0, 0));
         assertOne("are reserved", restore(DEFAULTS).notes());
         assertEquals(List.of(), znodes.children("/victim"));
+    }
+
+    private static SubtreeRestore.Source earlier(String... paths) {
+        PersistedStat stat = new PersistedStat(1, 1, 0, 0, 5, 0, 0, EphemeralOwner.PERSISTENT, 1);
+        return new SubtreeRestore.Source(
+                Stream.of(paths)
+                        .map(path -> new ZnodeImage(path, bytes("old"), Acl.OPEN_UNSAFE, stat))
+                        .toList(),
+                List.of(),
+                1,
+                0);
+    }
+
+    @Test
+    void aWriteToARestoredZnodeSurvivesTheRaisingOfVersions() {
+        try (RestoreTarget target = new RestoreTarget(new Connection(server.connectString(), List.of()))) {
+            znodes.create("/app", bytes("new"), CreateMode.PERSISTENT);
+            VersionAdvance versions = new VersionAdvance(target, 0);
+            versions.raise(List.of(new MappedZnode("/app", znode("/app", 0, 5))));
+            assertOne("changed by other clients", versions.conflicts());
+        }
+        assertArrayEquals(bytes("new"), znodes.get("/app").bytes());
+    }
+
+    @Test
+    void writesAfterTheDryRunAreKeptAndReported() {
+        for (String path : List.of("/app", "/app/set", "/app/deleted", "/app/newer")) {
+            znodes.create(path, bytes("bad"), CreateMode.PERSISTENT);
+        }
+        SubtreeRestore.Source source = earlier("/app", "/app/set", "/app/deleted");
+        Map<String, SubtreeRestore.Action> actions = new HashMap<>();
+        try (SubtreeRestore restore = new SubtreeRestore(new Connection(server.connectString(), List.of()))) {
+            assertEquals(List.of(), restore.run(source, SubtreeRestore.Mode.MIRROR, true, (action, path) -> {}));
+            znodes.set("/app/set", bytes("new"), Client.ANY_VERSION);
+            znodes.set("/app/newer", bytes("new"), Client.ANY_VERSION);
+            znodes.delete("/app/deleted", Client.ANY_VERSION);
+            assertEquals(
+                    2,
+                    restore.run(source, SubtreeRestore.Mode.MIRROR, false, (action, path) -> actions.put(path, action))
+                            .size());
+        }
+        assertEquals(
+                Map.of(
+                        "/app",
+                        SubtreeRestore.Action.UPDATE,
+                        "/app/set",
+                        SubtreeRestore.Action.CONFLICT,
+                        "/app/deleted",
+                        SubtreeRestore.Action.CONFLICT,
+                        "/app/newer",
+                        SubtreeRestore.Action.KEEP_NEWER),
+                actions);
+        assertArrayEquals(bytes("old"), znodes.get("/app").bytes());
+        assertArrayEquals(bytes("new"), znodes.get("/app/set").bytes());
+        assertEquals(
+                List.of("newer", "set"),
+                znodes.children("/app").stream().sorted().toList());
     }
 
     @Test

@@ -36,7 +36,7 @@ final class ExportCommand extends HistoryQueryCommand {
         if (Files.exists(file)) {
             throw new ToolException(file + " exists. Choose another name, or delete it.", Main.EXIT_INVALID);
         }
-        Moment moment = HistoryOptions.moment(at);
+        Moment moment = pastMoment(at);
         PastSubtree subtree = query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);
         List<PastZnode> znodes = subtree.restorable();

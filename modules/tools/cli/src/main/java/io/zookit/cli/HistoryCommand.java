@@ -79,8 +79,8 @@ final class HistoryCommand extends HistoryQueryCommand {
         if (top == null) {
             throw new ToolException("Specify a PATH, or use --range.", Main.EXIT_INVALID);
         }
-        Moment first = HistoryOptions.moment(since);
-        Moment last = HistoryOptions.moment(until);
+        Moment first = moment(since);
+        Moment last = moment(until);
         Printer printer = new Printer(out);
         HistoryRange range = query(history -> {
             history.changes(top, !withoutChildren, first, last, printer);

@@ -5,7 +5,6 @@ import io.zookit.config.Ensemble;
 import io.zookit.history.History;
 import io.zookit.history.HistoryText;
 import io.zookit.history.IndexDirectory;
-import io.zookit.history.Moment;
 import io.zookit.history.QueryLimits;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.storage.SortedTables;
@@ -14,8 +13,6 @@ import io.zookit.spi.storage.StorageArchive;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +42,6 @@ final class HistoryOptions {
 
     @Option(names = "--no-index", description = "Scan the log, and write no file.")
     private boolean withoutIndex;
-
-    /** Parses the value of an option. */
-    static @Nullable Moment moment(@Nullable String text) {
-        return text == null ? null : Moment.parse(text, Instant.now(), ZoneId.systemDefault());
-    }
 
     /** Runs a query, and then prints its warnings. */
     <T> T query(Main tools, PrintWriter err, Function<History, T> query) {

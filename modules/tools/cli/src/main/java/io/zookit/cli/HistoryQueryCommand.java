@@ -2,11 +2,14 @@ package io.zookit.cli;
 
 import io.zookit.backup.ZnodeImage;
 import io.zookit.history.History;
+import io.zookit.history.Moment;
 import io.zookit.history.PastZnode;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -56,6 +59,30 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
 
     final <T> T query(Function<History, T> query) {
         return source.query(tools(), line().getErr(), query);
+    }
+
+    /** Parses the value of an option that limits a query. */
+    final @Nullable Moment moment(@Nullable String text) {
+        return text == null
+                ? null
+                : Moment.parse(
+                        text,
+                        Instant.now(),
+                        ZoneId.systemDefault(),
+                        moment -> query(history -> history.contains(moment)));
+    }
+
+    /** Parses the value of {@code --at}, and prints how a time was interpreted. */
+    final @Nullable Moment pastMoment(@Nullable String text) {
+        Moment moment = moment(text);
+        if (moment != null && moment.isTime()) {
+            line().getErr()
+                    .println("The time is "
+                            + Instant.ofEpochMilli(moment.value()).atZone(ZoneId.systemDefault()) + " (" + moment
+                            + ").");
+            line().getErr().flush();
+        }
+        return moment == null ? null : moment.requirePast(Instant.now());
     }
 
     final String ownServer() {

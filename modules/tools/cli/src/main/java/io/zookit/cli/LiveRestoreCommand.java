@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.backup.Connection;
 import io.zookit.backup.SubtreeRestore;
 import io.zookit.backup.SubtreeRestore.Action;
+import io.zookit.history.DeletedSubtree;
 import io.zookit.history.HistoryText;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
@@ -59,6 +60,15 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         return credentials.connection(target, tools().properties(), line());
     }
 
+    /** Restores deleted znodes. The result is incomplete if the history may hold only a part of the mistake. */
+    final int restore(
+            Connection connection, DeletedSubtree deleted, SubtreeRestore.Mode mode, int versionMargin, PrintWriter out)
+            throws IOException {
+        deleted.notes().forEach(note -> out.println("note: " + HistoryText.printable(note)));
+        int exitCode = restore(connection, deleted.subtree(), mode, versionMargin, out);
+        return deleted.notes().isEmpty() ? exitCode : Main.EXIT_FINDINGS;
+    }
+
     /** Prints the dry run, and writes the changes once they are confirmed. Returns the exit code. */
     final int restore(
             Connection connection, PastSubtree subtree, SubtreeRestore.Mode mode, int versionMargin, PrintWriter out)
@@ -73,7 +83,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             znodes.removeIf(znode -> (znode.path() + "/").startsWith(ZnodePath.ZOOKEEPER + "/"));
         }
         SubtreeRestore.Source source = new SubtreeRestore.Source(
-                images(znodes), images(subtree.ancestors().values()), versionMargin);
+                images(znodes), images(subtree.ancestors().values()), subtree.zxid(), versionMargin);
         try (SubtreeRestore restore = new SubtreeRestore(connection)) {
             Tally plan = new Tally(out);
             List<String> notes = restore.run(source, mode, true, plan);
@@ -82,7 +92,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                 notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
             }
             if (dryRun) {
-                return Main.EXIT_NORMAL;
+                return notes.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
             }
             if (plan.changes > 0 && !yes && !isConfirmed(out)) {
                 out.println("Nothing was changed. Add --yes to write the changes.");
@@ -92,7 +102,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             Tally done = new Tally(null);
             notes = plan.changes > 0 || yes ? restore.run(source, mode, false, done) : notes;
             out.println(
-                    plan.changes + done.changes == 0
+                    plan.changes + done.changes == 0 && notes.isEmpty()
                             ? "Nothing to restore."
                             : "Restored: " + done.text("created", "updated", "deleted"));
             notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
@@ -115,6 +125,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         private final @Nullable PrintWriter out;
         private final Map<Action, Long> counts = new EnumMap<>(Action.class);
         private long changes;
+        private long listed;
 
         Tally(@Nullable PrintWriter out) {
             this.out = out;
@@ -125,13 +136,15 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             counts.merge(action, 1L, Long::sum);
             boolean isChange = action == Action.CREATE || action == Action.UPDATE || action == Action.DELETE;
             changes += isChange ? 1 : 0;
+            boolean isListed = action != Action.KEEP && action != Action.KEEP_NEWER;
+            listed += isListed ? 1 : 0;
             if (out == null) {
                 return;
             }
-            if (verbose || (isChange && changes <= LISTED_MAX)) {
+            if (verbose || (isListed && listed <= LISTED_MAX)) {
                 out.println("  " + action.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " "
                         + HistoryText.printable(path));
-            } else if (isChange && changes == LISTED_MAX + 1) {
+            } else if (isListed && listed == LISTED_MAX + 1) {
                 out.println("  ... (--verbose lists all)");
             }
         }
@@ -139,6 +152,8 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         String text(String created, String updated, String deleted) {
             return counts.getOrDefault(Action.CREATE, 0L) + " znodes " + created + count(Action.UPDATE, updated)
                     + count(Action.DELETE, deleted) + count(Action.KEEP, "existing left unchanged")
+                    + count(Action.DIFFERENT, "different and not restored")
+                    + count(Action.CONFLICT, "changed by other clients")
                     + count(Action.KEEP_NEWER, "newer left in place") + count(Action.SKIP, "skipped") + ".";
         }
 

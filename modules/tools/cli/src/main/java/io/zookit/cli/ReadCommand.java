@@ -42,7 +42,7 @@ final class ReadCommand extends HistoryQueryCommand {
         if (raw && "true".equals(tools().properties().get("zookit.screen"))) {
             throw new ToolException("--raw does not write to a terminal. Redirect the output.", Main.EXIT_INVALID);
         }
-        Moment moment = HistoryOptions.moment(at);
+        Moment moment = pastMoment(at);
         PastSubtree subtree = query(history -> history.read(path, !withoutChildren && !raw, moment));
         subtree.requireZnodes(path);
         if (raw) {

@@ -3,12 +3,14 @@ package io.zookit.cli;
 import io.zookit.backup.Connection;
 import io.zookit.backup.RestoreOptions;
 import io.zookit.backup.SubtreeRestore;
+import io.zookit.history.History;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.model.Zxid;
 import java.io.IOException;
 import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,8 +25,14 @@ final class RecoverCommand extends LiveRestoreCommand {
     @Parameters(paramLabel = "PATH", description = "The root of the subtree.")
     private String path = "";
 
-    @Option(names = "--at", required = true, paramLabel = "MOMENT", description = "The state to restore.")
-    private String at = "";
+    @Option(names = "--at", paramLabel = "MOMENT", description = "The state to restore.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--deleted-since",
+            paramLabel = "MOMENT",
+            description = "Instead of --at: recreate every znode that clients have deleted from this moment on.")
+    private @Nullable String deletedSince;
 
     @Option(names = "--missing-only", description = "Only create missing znodes; keep the data of existing ones.")
     private boolean missingOnly;
@@ -49,7 +57,20 @@ final class RecoverCommand extends LiveRestoreCommand {
         if (versionMargin < 0) {
             throw new ToolException("--version-margin must not be negative.", Main.EXIT_INVALID);
         }
-        Moment moment = HistoryOptions.moment(at);
+        if ((at == null) == (deletedSince == null) || (at == null && deleteNewer)) {
+            throw new ToolException(
+                    "Specify either --at or --deleted-since. --delete-newer requires --at.", Main.EXIT_INVALID);
+        }
+        Moment since = pastMoment(deletedSince);
+        if (since != null) {
+            return restore(
+                    connection(),
+                    query((History history) -> history.deletedSince(path, since)),
+                    SubtreeRestore.Mode.CREATE_MISSING,
+                    versionMargin,
+                    out);
+        }
+        Moment moment = pastMoment(at);
         Connection connection = connection();
         PastSubtree subtree = query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);

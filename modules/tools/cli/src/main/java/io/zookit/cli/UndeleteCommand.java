@@ -10,6 +10,7 @@ import io.zookit.history.Moment;
 import io.zookit.model.Zxid;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,8 +24,18 @@ import picocli.CommandLine.Parameters;
         footer = "MOMENT is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 final class UndeleteCommand extends LiveRestoreCommand {
-    @Parameters(paramLabel = "PATH", description = "The root of the deleted subtree.")
+    @Parameters(arity = "0..1", paramLabel = "PATH", description = "The root of the deleted subtree.")
     private String path = "";
+
+    @Option(names = "--list", description = "List the recent deletions below PATH (default: /), and restore nothing.")
+    private boolean list;
+
+    @Option(
+            names = "--deletion",
+            paramLabel = "ZXID",
+            converter = DumpCommand.ZxidText.class,
+            description = "Undo this deletion, as --list identifies it.")
+    private @Nullable Long chosen;
 
     @Option(names = "--before", paramLabel = "MOMENT", description = "Ignore deletions from this moment on.")
     private @Nullable String before;
@@ -43,18 +54,35 @@ final class UndeleteCommand extends LiveRestoreCommand {
         if (pauseSeconds < 0) {
             throw new ToolException("--pause must not be negative.", Main.EXIT_INVALID);
         }
-        Moment limit = HistoryOptions.moment(before);
+        Moment limit = moment(before);
+        long pauseMillis = TimeUnit.SECONDS.toMillis(pauseSeconds);
+        if (list) {
+            List<Deletion> deletions =
+                    query(history -> history.deletions(path.isEmpty() ? "/" : path, limit, pauseMillis));
+            for (Deletion each : deletions) {
+                out.println(HistoryCommand.time(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
+                        + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
+                        + HistoryText.printable(each.root()));
+            }
+            out.println(deletions.size() + " deletions. " + query(History::range));
+            return Main.EXIT_NORMAL;
+        }
+        if (path.isEmpty()) {
+            throw new ToolException("Specify a PATH, or use --list.", Main.EXIT_INVALID);
+        }
         Connection connection = connection();
-        DeletedSubtree deleted =
-                query(history -> history.lastDeletion(path, limit, TimeUnit.SECONDS.toMillis(pauseSeconds)));
+        Long lastZxid = chosen;
+        DeletedSubtree deleted = query(history -> lastZxid == null
+                ? history.lastDeletion(path, limit, pauseMillis)
+                : history.deletion(path, lastZxid, pauseMillis));
         Deletion deletion = deleted.deletion();
         String who = deletion.sessionId() == 0 ? "The server" : "Session 0x" + Long.toHexString(deletion.sessionId());
         String where = deleted.subtree().znodes().containsKey(path) ? " of " : " below ";
         out.println(who + " deleted " + deletion.znodes() + " znodes" + where + HistoryText.printable(path) + " at "
                 + HistoryCommand.time(deletion.firstTime()) + " (zxid " + Zxid.text(deletion.firstZxid()) + " to "
                 + Zxid.text(deletion.lastZxid()) + ").");
-        deleted.notes().forEach(note -> out.println("note: " + HistoryText.printable(note)));
+
         SubtreeRestore.Mode mode = overwrite ? SubtreeRestore.Mode.OVERWRITE : SubtreeRestore.Mode.CREATE_MISSING;
-        return restore(connection, deleted.subtree(), mode, 0, out);
+        return restore(connection, deleted, mode, 0, out);
     }
 }

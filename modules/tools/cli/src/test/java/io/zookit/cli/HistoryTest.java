@@ -440,8 +440,10 @@ final class HistoryTest {
         log.create("/app", "recreated");
         log.create("/app/job", "");
         log.delete("/app/job");
-
-        DeletedSubtree deleted = log.history().lastDeletion("/app", null, History.PAUSE_MILLIS);
+        assertFails(HistoryException.Reason.NOT_FOUND, () -> log.history()
+                .lastDeletion("/app", null, History.PAUSE_MILLIS));
+        Moment end = Moment.ofZxid(last + 1);
+        DeletedSubtree deleted = log.history().lastDeletion("/app", end, History.PAUSE_MILLIS);
         assertEquals(
                 Map.of(
                         "/app",
@@ -459,9 +461,9 @@ final class HistoryTest {
                 List.of(first, last),
                 List.of(deleted.deletion().firstZxid(), deleted.deletion().lastZxid()));
         assertTrue(deleted.notes().get(0).contains("2 other deletes"), deleted.notes()::toString);
-        assertTrue(deleted.notes().get(1).contains("A later deletion"), deleted.notes()::toString);
-        assertTrue(data(log.history().lastDeletion("/app", null, 120_000).subtree())
-                .containsKey("/app/old"));
+
+        assertTrue(
+                data(log.history().lastDeletion("/app", end, 120_000).subtree()).containsKey("/app/old"));
 
         DeletedSubtree part = log.history().lastDeletion("/app/x", null, History.PAUSE_MILLIS);
         assertEquals(Map.of("/app/x", "x"), data(part.subtree()));
@@ -476,6 +478,60 @@ final class HistoryTest {
                 log.history()
                         .lastDeletion("/app", Moment.ofZxid(last + 1), History.PAUSE_MILLIS)
                         .deletion());
+    }
+
+    @Test
+    void severalDeletionsAreListedAndRestoredOnlyOnRequest() {
+        for (String path : List.of("/app", "/app/job", "/app/config", "/app/config/a")) {
+            log.create(path, path);
+        }
+        long first = log.delete("/app/job");
+        log.create("/app/late", "late");
+        log.session = 0x99;
+        log.delete("/app/config/a");
+        log.delete("/app/config");
+        long last = log.delete("/app/late");
+        log.write(log.creation(OpCode.CREATE, "/app/lock", "", true));
+        log.delete("/app/lock");
+        History history = log.history();
+        assertEquals(
+                List.of("/app/job 1", "/app 3"),
+                history.deletions("/", null, 1_000).stream()
+                        .map(each -> each.root() + " " + each.znodes())
+                        .toList());
+        String refusal = assertThrows(HistoryException.class, () -> history.lastDeletion("/app", null, 1_000))
+                .getMessage();
+        assertTrue(refusal.endsWith("recover /app --deleted-since " + Zxid.text(first)), refusal);
+        assertEquals(
+                3, history.deletion("/app", last, 1_000).subtree().restorable().size());
+        assertEquals(
+                4,
+                history.deletedSince("/app", Moment.ofZxid(first))
+                        .subtree()
+                        .restorable()
+                        .size());
+    }
+
+    @Test
+    void aDeletionThatBeganBeforeTheHistoryIsReported() throws IOException {
+        for (String path : List.of("/app", "/app/a", "/app/b")) {
+            log.create(path, path);
+        }
+        log.delete("/app/a");
+        log.snapshot();
+        log.delete("/app/b");
+        log.delete("/app");
+        log.storage.snapshots().retain(1);
+        Files.delete(files("", "log.").get(0));
+        List<String> notes = log.history().lastDeletion("/app", null, 1_000).notes();
+        assertTrue(notes.toString().contains("The history begins"), notes::toString);
+    }
+
+    @Test
+    void aMomentBeforeTheFirstTransactionIsNotTheEmptyTree() {
+        log.create("/a", "1");
+        assertFails(HistoryException.Reason.NOT_FOUND, () -> log.history().read("/", true, Moment.ofTime(1_000)));
+        assertFails(HistoryException.Reason.NOT_FOUND, () -> log.history().read("/", true, Moment.ofZxid(5)));
     }
 
     @Test

@@ -16,7 +16,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** A readable and writable subtree of an ensemble. Writes are pipelined. */
@@ -37,6 +39,15 @@ final class ClusterSubtree implements Subtree {
     private final String top;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private long pendingBytes;
+
+    /** The stat of the entry that {@link #entries} returned last. Writes are conditional on its versions. */
+    private @Nullable Stat compared;
+
+    /** The znodes to delete, parents first, and their data versions. */
+    private final PathStack surplus = new PathStack();
+
+    private final Deque<Integer> surplusVersions = new ArrayDeque<>();
+
     private @Nullable Client rootClient;
 
     private ClusterSubtree(Client client, boolean own, ClientOptions rootOptions, String chroot, String top) {
@@ -130,7 +141,9 @@ final class ClusterSubtree implements Subtree {
         send(entry, client.create(path(entry.relativePath()), entry.data(), CreateMode.PERSISTENT, acl, 0));
     }
 
+    /** Overwrites the znode that {@link #entries} returned last, unless another client has changed it since. */
     void change(Entry entry, boolean withAcl) {
+        Stat stat = Objects.requireNonNull(compared);
         String path = path(entry.relativePath());
         if (path.endsWith(QUOTA_USAGE) && absolute(path).startsWith(ZnodePath.QUOTA + "/")) {
             // The source's quota usage does not apply to the target. Re-create the usage znode, which makes the servers
@@ -142,26 +155,40 @@ final class ClusterSubtree implements Subtree {
             send(entry, client.multi(List.of(new Change.Delete(path), created)));
             return;
         }
-        send(entry, client.set(path, entry.data(), Client.ANY_VERSION));
+        send(entry, client.set(path, entry.data(), stat.version()));
         if (withAcl) {
-            send(entry, client.setAccessList(path, entry.acl(), Client.ANY_VERSION));
+            send(entry, client.setAccessList(path, entry.acl(), stat.aversion()));
         }
     }
 
-    /**
-     * @param relativePaths the paths to delete, ordered so that children are popped before their parents
-     */
-    void delete(PathStack relativePaths) {
-        finish();
-        while (!relativePaths.isEmpty()) {
-            Deque<String> paths = new ArrayDeque<>();
-            long chars = 0;
-            while (!relativePaths.isEmpty() && chars < PENDING_BYTES_MAX) {
-                paths.add(path(relativePaths.pop()));
-                chars += paths.getLast().length();
-            }
-            WriteCommands.delete(client, paths, PENDING_MAX);
+    /** Marks the znode that {@link #entries} returned last for deletion. */
+    void addSurplus(Entry entry) {
+        surplus.push(entry.relativePath());
+        surplusVersions.push(Objects.requireNonNull(compared).version());
+    }
+
+    int surplusCount() {
+        return surplus.size();
+    }
+
+    /** Deletes the marked znodes, children first. Fails if another client has changed one since it was read. */
+    void deleteSurplus() {
+        while (!surplus.isEmpty()) {
+            String relativePath = surplus.pop();
+            send(
+                    new Entry(relativePath, null, List.of()),
+                    client.delete(path(relativePath), surplusVersions.pop())
+                            .exceptionally(ClusterSubtree::ignoreMissing));
         }
+        finish();
+    }
+
+    private static String ignoreMissing(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof ClientException refused && refused.code() == ErrorCode.NO_NODE) {
+            return refused.path();
+        }
+        throw new CompletionException(cause);
     }
 
     String path(String relativePath) {
@@ -219,6 +246,7 @@ final class ClusterSubtree implements Subtree {
     /** Skips ephemeral znodes and the server's own subtree. */
     private final class Entries implements Iterator<Entry> {
         private final SubtreeWalk walk;
+        private @Nullable Stat nextStat;
         private @Nullable Entry next;
 
         Entries(SubtreeWalk walk) {
@@ -236,6 +264,7 @@ final class ClusterSubtree implements Subtree {
                     String relativePath = top.equals(ZnodePath.ROOT)
                             ? node.path()
                             : node.path().substring(top.length());
+                    nextStat = node.stat();
                     next = new Entry(
                             relativePath.equals(ZnodePath.ROOT) ? "" : relativePath,
                             node.data(),
@@ -252,6 +281,7 @@ final class ClusterSubtree implements Subtree {
                 throw new NoSuchElementException();
             }
             Entry entry = next;
+            compared = nextStat;
             next = null;
             return entry;
         }

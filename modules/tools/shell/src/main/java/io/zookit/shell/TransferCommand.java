@@ -69,21 +69,21 @@ abstract class TransferCommand extends ExtendedCommand {
      */
     void mirror(Subtree from, ClusterSubtree to, long deletionsMax) {
         CounterTransfer counters = new CounterTransfer(to);
-        PathStack surplus = apply(from, to, counters);
-        if (!surplus.isEmpty()) {
+        apply(from, to, counters);
+        if (to.surplusCount() > 0) {
             // The source may have been deleted during the comparison or the confirmation.
             checkSource(from);
-            if (surplus.size() > deletionsMax) {
-                throw CommandException.failed(surplus.size() + " znodes at " + target + " are now missing from "
+            if (to.surplusCount() > deletionsMax) {
+                throw CommandException.failed(to.surplusCount() + " znodes at " + target + " are now missing from "
                         + source + ", but only " + deletionsMax + " deletions were planned. Nothing was deleted.");
             }
-            to.delete(surplus);
+            to.deleteSurplus();
         }
         counters.checkRaised();
     }
 
-    /** Writes the znodes that differ to the target, and returns the relative paths that exist only in the target. */
-    private PathStack apply(Subtree from, ClusterSubtree to, CounterTransfer counters) {
+    /** Writes the znodes that differ to the target, and marks the znodes that exist only in the target. */
+    private void apply(Subtree from, ClusterSubtree to, CounterTransfer counters) {
         Iterator<Subtree.Entry> entries = from.entries();
         // Pass every source entry to the counter transfer, because sequence counters may differ even where the content
         // is equal.
@@ -100,17 +100,16 @@ abstract class TransferCommand extends ExtendedCommand {
                 return entry;
             }
         };
-        PathStack surplus = new PathStack();
+
         SubtreeComparison.of(counted, to.entries(), !withoutAcl, (kind, entry) -> {
             switch (kind) {
                 case CREATE -> to.create(entry, !withoutAcl);
                 case CHANGE -> to.change(entry, !withoutAcl);
-                case DELETE -> surplus.push(entry.relativePath());
+                case DELETE -> to.addSurplus(entry);
             }
         });
         to.finish();
         counters.finish();
-        return surplus;
     }
 
     static void checkNoOverlap(Subtree from, ClusterSubtree to) {

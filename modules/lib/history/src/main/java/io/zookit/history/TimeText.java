@@ -1,0 +1,97 @@
+package io.zookit.history;
+
+import io.zookit.spi.storage.HistoryException;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses times in ISO 8601, and as {@code date}, {@code zkCli.sh stat} and the server's log print them. */
+final class TimeText {
+    private static final Pattern CLOCK =
+            Pattern.compile("(?:^|[ T])(\\d{1,2}):(\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?)(?: ([AP])M\\b)?"
+                    + " ?((?:GMT|UTC)?[-+]\\d\\d(?::?\\d\\d)?|[A-Z]{1,5})?");
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("[EEE ][MMM d uuuu][d MMM uuuu]", Locale.US);
+    private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("zzz", Locale.US);
+
+    private TimeText() {}
+
+    /** Converts a Unix time. The number of digits shows its unit, from seconds to nanoseconds. */
+    static long unixMillis(String text) {
+        BigDecimal number = new BigDecimal(text);
+        int digits = number.toBigInteger().toString().length();
+        return number.movePointRight(digits <= 11 ? 3 : digits <= 14 ? 0 : digits <= 17 ? -3 : -6)
+                .toBigInteger()
+                .longValueExact();
+    }
+
+    /**
+     * Parses a date, a time of today, or both.
+     *
+     * @throws DateTimeException if the text is invalid
+     * @throws HistoryException if it denotes several instants
+     */
+    static Instant parse(String text, Instant now, ZoneId zone) {
+        Matcher clock = CLOCK.matcher(text);
+        if (!clock.find()) {
+            return date(text).atStartOfDay(zone).toInstant();
+        }
+        int hour = Integer.parseInt(clock.group(1));
+        if (clock.group(3) != null) {
+            hour = hour % 12 + (clock.group(3).equals("P") ? 12 : 0);
+        }
+        LocalTime time =
+                LocalTime.parse("00:" + clock.group(2).replace(',', '.')).withHour(hour);
+        String day = (text.substring(0, clock.start()) + text.substring(clock.end()))
+                .replace(",", "")
+                .strip();
+        String name = clock.group(4);
+        if (name != null && name.matches("Z|UTC|GMT|.*\\d")) {
+            ZoneId fixed = ZoneId.of(name);
+            return (day.isEmpty() ? LocalDate.ofInstant(now, fixed) : date(day))
+                    .atTime(time)
+                    .atZone(fixed)
+                    .toInstant();
+        }
+        LocalDateTime local = (day.isEmpty() ? LocalDate.ofInstant(now, zone) : date(day)).atTime(time);
+        List<ZoneOffset> offsets =
+                name == null ? zone.getRules().getValidOffsets(local) : offsets(name, local, List.of(zone));
+        if (name != null && offsets.isEmpty()) {
+            offsets = offsets(
+                    name,
+                    local,
+                    ZoneId.getAvailableZoneIds().stream().map(ZoneId::of).toList());
+        }
+        if (offsets.size() != 1) {
+            throw new HistoryException(
+                    HistoryException.Reason.INVALID,
+                    "'" + text + "' does not denote exactly one time. Specify an offset, as in " + local + "+01:00.");
+        }
+        return local.toInstant(offsets.get(0));
+    }
+
+    private static LocalDate date(String text) {
+        return LocalDate.parse(text, text.contains("-") ? DateTimeFormatter.ISO_LOCAL_DATE : DATE);
+    }
+
+    /** Returns the offsets of those zones that have an abbreviation, such as CET, at a local time. */
+    private static List<ZoneOffset> offsets(String name, LocalDateTime local, Collection<ZoneId> zones) {
+        return zones.stream()
+                .flatMap(zone -> zone.getRules().getValidOffsets(local).stream()
+                        .filter(offset -> ZONE.format(local.toInstant(offset).atZone(zone))
+                                .equals(name)))
+                .distinct()
+                .toList();
+    }
+}
