@@ -66,7 +66,7 @@
         <mapdb.lz4.version>1.15.0</mapdb.lz4.version>
         <mapdb.elsa.version>3.0.0-M5</mapdb.elsa.version>
         <aircompressor.version>2.0.3</aircompressor.version>
-        <netty.version>4.2.18.Final</netty.version>
+        <netty.version>4.2.21.Final</netty.version>
         <slf4j.version>2.0.17</slf4j.version>
         <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
