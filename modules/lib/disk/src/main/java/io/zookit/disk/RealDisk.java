@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ public final class RealDisk implements DiskCalls {
     private final boolean pastTheCache;
     private final SharingRetry retry =
             new SharingRetry(millis -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis)));
+    private final VolumeQuirks quirks = new VolumeQuirks();
     private final Map<Path, Boolean> directoriesTried = new ConcurrentHashMap<>();
 
     /** @param pastTheCache whether block writes use direct I/O, bypassing the page cache, where that is supported */
@@ -137,7 +139,11 @@ public final class RealDisk implements DiskCalls {
     @Override
     public void forceDirectory(Path directory) throws IOException {
         if (isPosix(directory)) {
-            force(directory, StandardOpenOption.READ);
+            try {
+                force(directory, StandardOpenOption.READ);
+            } catch (IOException failure) {
+                quirks.directorySyncFailed(directory, failure);
+            }
         }
     }
 
@@ -206,7 +212,8 @@ public final class RealDisk implements DiskCalls {
 
     @Override
     public long usableBytes(Path directory) throws IOException {
-        return Files.getFileStore(directory).getUsableSpace();
+        FileStore volume = Files.getFileStore(directory);
+        return quirks.usableBytes(directory, volume.getUsableSpace(), volume.getTotalSpace());
     }
 
     /** A file accessed through a file channel. */

@@ -1,0 +1,54 @@
+package io.zookit.disk;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tolerates volumes that cannot sync a directory or do not report their size, such as the shared folders of virtual
+ * machines and some FUSE and SMB mounts. Warns once about each risk. Thread-safe.
+ */
+final class VolumeQuirks {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeQuirks.class);
+
+    /** Java exposes an errno only as text. These are EINVAL, ENOTSUP (glibc and musl) and ENOSYS. */
+    private static final List<String> UNSUPPORTED =
+            List.of("Invalid argument", "Operation not supported", "Not supported", "Function not implemented");
+
+    private final AtomicBoolean warnedAboutSync = new AtomicBoolean();
+    private final AtomicBoolean warnedAboutSize = new AtomicBoolean();
+
+    /** Handles a failed directory sync, and rethrows the failure unless the volume does not support such a sync. */
+    void directorySyncFailed(Path directory, IOException failure) throws IOException {
+        String message = String.valueOf(failure.getMessage());
+        // A FileSystemException comes from opening the directory, not from the sync.
+        if (failure instanceof FileSystemException || UNSUPPORTED.stream().noneMatch(message::startsWith)) {
+            throw failure;
+        }
+        if (!warnedAboutSync.getAndSet(true)) {
+            LOG.warn(
+                    "The volume of {} cannot sync a directory ({}), so a power failure may lose new files and the"
+                            + " acknowledged writes in them. Use another volume in production",
+                    directory,
+                    message);
+        }
+    }
+
+    /** Returns the free space of a volume, or {@link Long#MAX_VALUE} if it reports no size. */
+    long usableBytes(Path directory, long usableBytes, long totalBytes) {
+        if (usableBytes > 0 || totalBytes > 0) {
+            return usableBytes;
+        }
+        if (!warnedAboutSize.getAndSet(true)) {
+            LOG.warn(
+                    "The volume of {} reports a size of 0, so the server cannot refuse writes before it is full."
+                            + " Monitor its free space in another way",
+                    directory);
+        }
+        return Long.MAX_VALUE;
+    }
+}
