@@ -213,8 +213,15 @@ public final class SessionLifecycle {
         }
         ClientConnection connection =
                 write.connection() == null ? replication.takeWaitingConnection(sessionId) : write.connection();
-        if (connection != null && !connection.isClosed()) {
+        if (connection == null || connection.isClosed()) {
+            return;
+        }
+        if (upgraded == null) {
             attachNew(connection, session);
+        } else {
+            // The client has reconnected during the upgrade, and writes of its earlier connection may follow in the
+            // log.
+            resume(connection, session, session.timeoutMillis());
         }
     }
 
