@@ -226,6 +226,9 @@ final class Leading extends ActiveRole {
             learners.drop(learner, "has data from another history of transactions");
         } else if (info.configVersion() > core.membership().version() && core.settings.reconfigEnabled()) {
             learners.drop(learner, "has a newer configuration than this leader: " + Zxid.text(info.configVersion()));
+        } else if (observer && serves() && !core.committedQuorum().holds(learners::hasHistory)) {
+            // A replaced leader may not know it yet. Rejoining its epoch can cost an observer its local sessions.
+            learners.drop(learner, "is an observer, and this leader has no quorum at present");
         } else {
             admit(learner, acceptedEpoch, info, observer);
         }

@@ -25,6 +25,7 @@ final class MessageChecker implements Checker {
             "the same server has reconnected",
             "has a newer history than this leader",
             "has a newer configuration than this leader",
+            "is an observer, and this leader has no quorum",
             "the leader's epoch",
             "the log begins after",
             "needs what follows",
