@@ -27,13 +27,13 @@ final class Purger {
     private final ServerClock clock;
     private final Statistics statistics;
 
-    /** Held during a purge; guards the verifier, the history start and {@link #failing}. */
+    /** Held during a purge; guards the verifier. */
     private final Object purging = new Object();
 
     private final SnapshotVerifier verifier;
     private final HistoryStart historyStart;
-    private boolean failing;
 
+    private volatile boolean failing;
     private volatile @Nullable StorageInventory inventory;
     private volatile Workers.@Nullable Worker worker;
     private volatile boolean suspended;
@@ -97,38 +97,46 @@ final class Purger {
     }
 
     private void run(boolean afterSnapshot) {
-        synchronized (purging) {
-            try {
+        try {
+            synchronized (purging) {
                 if (afterSnapshot) {
                     verifier.retryCorrupt();
                     failing = false;
                 }
                 purge(afterSnapshot);
-                failing = false;
-            } catch (CancellationException leaderLost) {
-                LOG.debug("Purge postponed because the server has lost its leader or is stopping");
-            } catch (RuntimeException failure) {
-                if (!failing) {
-                    LOG.error("Failed to purge or list older snapshots and transaction logs; retrying later", failure);
-                }
-                failing = true;
             }
+            reportHistoryStart();
+            failing = false;
+        } catch (CancellationException leaderLost) {
+            LOG.debug("Purge postponed because the server has lost its leader or is stopping");
+        } catch (RuntimeException failure) {
+            if (!failing) {
+                LOG.error("Failed to purge or list older snapshots and transaction logs; retrying later", failure);
+            }
+            failing = true;
         }
     }
 
     private void purge(boolean afterSnapshot) {
         StorageInventory files = inventory;
-        boolean purges = policy.purges() && !suspended;
-        if (files == null) {
-            if (purges) {
-                purgeByCount();
-            }
+        if (!policy.purges() || suspended) {
             return;
         }
-        if (purges) {
+        if (files == null) {
+            purgeByCount();
+        } else {
             purgeByPlan(files, afterSnapshot);
         }
-        statistics.historyStartMillis(historyStart.millis(files.logFiles()));
+    }
+
+    /** Reads the disk without the purge lock, because a role change waits for that lock. */
+    private void reportHistoryStart() {
+        StorageInventory files = inventory;
+        if (files != null) {
+            synchronized (historyStart) {
+                statistics.historyStartMillis(historyStart.millis(files.logFiles()));
+            }
+        }
     }
 
     /** Keeps the whole log while there are too few valid snapshots, so that recovery can do without one of them. */
