@@ -23,7 +23,8 @@ public record Key(
         String reason) {
 
     /** The prefixes of keys that Apache ZooKeeper does not have. */
-    private static final List<String> OURS = List.of("plugin.", "config.", "limits.", "session.", "admin.hostNames");
+    private static final List<String> OURS =
+            List.of("plugin.", "config.", "limits.", "session.", "history.", "admin.hostNames");
 
     /**
      * Defines a key that is valid only in the file. Apache ZooKeeper's parser handles such keys itself, and rejects a

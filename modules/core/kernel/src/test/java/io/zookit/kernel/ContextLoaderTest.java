@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -146,6 +147,9 @@ class ContextLoaderTest {
             }
             calls.add(signature(method));
             Class<?> result = method.getReturnType();
+            if (result == Optional.class) {
+                return Optional.empty();
+            }
             return PARTS.contains(result) ? recording(result) : nothing(result);
         });
     }
