@@ -106,9 +106,7 @@ final class ClientSession {
 
     /** Enables the fallback to a handshake that ClickHouse Keeper accepts. Call before the first connection. */
     void allowKeeper() {
-        if (!sessionCredentials.isAdministrative()) {
-            keeper.allow();
-        }
+        keeper.allow();
     }
 
     /** Returns the feature flags of the current connection. Thread-safe. */

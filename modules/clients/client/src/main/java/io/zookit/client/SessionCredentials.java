@@ -56,10 +56,6 @@ final class SessionCredentials {
         plain = next;
     }
 
-    boolean isAdministrative() {
-        return (protocolVersion & ControlRequest.ADMINISTRATIVE) != 0;
-    }
-
     /** Writes a connect request that creates or resumes the session. */
     void write(JuteWriter out, long lastZxid, int timeout, boolean readOnlyAccepted) {
         int frame = out.beginFrame();
