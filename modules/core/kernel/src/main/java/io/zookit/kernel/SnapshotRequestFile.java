@@ -27,7 +27,9 @@ public final class SnapshotRequestFile {
     /** Makes a request. Called by the tool. */
     public void submit() throws IOException {
         Files.deleteIfExists(failed);
-        Files.write(requested, new byte[0]);
+        // Never write to an existing file: the tool may run as root, and the file may be a link.
+        Files.deleteIfExists(requested);
+        Files.createFile(requested);
     }
 
     /** Withdraws the request, and returns false if the server has already accepted it. Called by the tool. */

@@ -196,7 +196,7 @@ public final class History {
     /** Returns every znode of a subtree that a client has deleted at or after a moment, as it was when it was deleted. */
     public DeletedSubtree deletedSince(String path, Moment since) {
         return query(current -> {
-            long first = current.boundOf(since.previous()) + 1;
+            long first = (since.isTime() ? current.zxidOf(since.previous()) : current.boundOf(since.previous())) + 1;
             current.requireUnbroken(first, current.lastZxid());
             return new DeletedZnodes(current, path, new Deletion(0, first, current.lastZxid(), 0, 0, 0, path), true)
                     .collect(false);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -287,7 +288,7 @@ public final class SubtreeRestore implements AutoCloseable {
                 } else if (stat != null
                         && !ancestors.contains(znode.path())
                         && (mode != Mode.CREATE_MISSING || stat.czxid() > stateZxid)) {
-                    decided.add(compareContent(znode, stat));
+                    decided.add(compareContent(znode, stat).exceptionally(failure -> unreadable(znode, stat, failure)));
                     continue;
                 }
                 decided.add(CompletableFuture.completedFuture(new Step(znode, action, false, false, null)));
@@ -324,6 +325,19 @@ public final class SubtreeRestore implements AutoCloseable {
                         ? new Step(znode, Action.CONFLICT, false, false, stat)
                         : new Step(znode, Action.UPDATE, !same, newAcl, stat);
             });
+        }
+
+        /** Returns the step for a live znode that could not be compared, or rethrows a failure that ends the restore. */
+        private Step unreadable(MappedZnode znode, Stat stat, Throwable failure) {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            ErrorCode code = cause instanceof ClientException refused ? refused.code() : null;
+            if (code == ErrorCode.NO_NODE) {
+                return new Step(znode, Action.CONFLICT, false, false, null);
+            }
+            if (code == ErrorCode.NO_AUTH && mode == Mode.CREATE_MISSING) {
+                return new Step(znode, Action.DIFFERENT, false, false, stat);
+            }
+            throw new CompletionException(cause);
         }
 
         /** Writes a batch. Returns false if the batch must be compared with the live znodes again. */

@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.backup.RestoreOptions;
+import io.zookit.kernel.StoredExtent;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -96,6 +97,12 @@ final class ForceQuorumCommand extends ToolCommand {
                 return Main.EXIT_FINDINGS;
             }
             survivor.requireAlone(network);
+        }
+        try (DataLocation.Opened opened = data.open(main())) {
+            if (!StoredExtent.of(opened.storage()).equals(survivor.extent())) {
+                throw EnsembleAccess.refusal(
+                        "The data has changed, so the server has run meanwhile. Nothing was changed.");
+            }
         }
         return force(data, survivor, (int) epoch, line, config);
     }

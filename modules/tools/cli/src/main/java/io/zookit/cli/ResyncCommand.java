@@ -39,16 +39,19 @@ final class ResyncCommand extends EnsembleCommand {
         Set<Long> agreeing = new HashSet<>(status.serving());
         status.members().stream()
                 .filter(member -> member.diverged()
-                        || "mismatch".equals(member.report().text(Field.DIGEST))
+                        || !"ok".equals(member.report().text(Field.DIGEST))
                         || !"completed".equals(member.report().text(Field.WRITE)))
                 .forEach(member -> agreeing.remove(member.id()));
         EnsembleConfig config = status.config();
         if (config == null || config.faultTolerance(agreeing).isEmpty()) {
             throw refusal(
                     "Refusing to set the data aside: no quorum of the other voters has completed a test write with"
-                            + " the leader's data, so this may be the last good copy. " + describe(status)
+                            + " a digest that matches the leader's, so this may be the last good copy. "
+                            + describe(status)
                             + " Nothing was changed. Start the server again.");
         }
+        // A supervisor may have restarted the server during the checks.
+        data.open(main()).close();
         DirectoryRenames.intoSubdirectory(data, System.currentTimeMillis())
                 .folders()
                 .forEach(folder -> out().println("The old data is kept in " + folder + "."));

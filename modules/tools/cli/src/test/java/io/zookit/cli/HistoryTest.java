@@ -510,6 +510,7 @@ final class HistoryTest {
                         .subtree()
                         .restorable()
                         .size());
+        assertThrows(HistoryException.class, () -> history.deletedSince("/app", Moment.ofTime(-1_000)));
     }
 
     @Test
