@@ -244,7 +244,7 @@ public final class Snapshots implements AutoCloseable {
     }
 
     private boolean hasRoom() {
-        return reclaiming || options.retention().purges()
+        return (reclaiming || options.retention().purges())
                 ? diskSpace.hasRoomToReclaim(dataBytes())
                 : diskSpace.hasRoomFor(dataBytes());
     }
