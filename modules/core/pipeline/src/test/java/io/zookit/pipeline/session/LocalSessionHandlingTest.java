@@ -157,7 +157,8 @@ class LocalSessionHandlingTest {
         assertNull(again.connection.session());
         arrives(1, client.sessionId(), 0, new Txn.CreateSession(TIMEOUT_MILLIS));
         assertEquals(client.sessionId(), again.sessionId());
-        assertEquals(List.of("touched" + of(again)), fixture.consensus.drainCalls());
+        // The sync orders the new connection after the create, which is still at the leader.
+        assertEquals(List.of("touched" + of(again), "forward SYNC" + of(again)), fixture.consensus.drainCalls());
     }
 
     @Test
