@@ -1,6 +1,7 @@
 package io.zookit.assembly;
 
 import io.zookit.client.ClientOptions;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -11,9 +12,13 @@ import java.util.function.Function;
 
 /**
  * Sends the requests of {@code move-leader}, {@code drain} and {@code member}, without the cost of starting {@code zkTool.sh}. Like an operator, it
- * repeats a request that an election has interrupted. The ensemble must run with {@code skipACL}.
+ * repeats a request that an election has interrupted. The ensemble must run with {@link #SUPERUSER}.
  */
 final class EnsembleOperator {
+    /** The line of {@code zoo.cfg} that defines the superuser of these requests. */
+    static final String SUPERUSER = "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
+
+    private static final String CREDENTIALS = "super:test";
     private static final int RESPONSE_SECONDS = 10;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -64,6 +69,8 @@ final class EnsembleOperator {
         // Apache ZooKeeper ignores the flag. A drained member accepts no other sessions.
         try (var client =
                 io.zookit.client.Client.connect(options.withProperties(Map.of(ClientOptions.ADMINISTRATIVE, "true")))) {
+            client.authenticate("digest", CREDENTIALS.getBytes(StandardCharsets.UTF_8))
+                    .get(RESPONSE_SECONDS, TimeUnit.SECONDS);
             request.apply(client).get(RESPONSE_SECONDS, TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {

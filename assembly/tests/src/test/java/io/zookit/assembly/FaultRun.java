@@ -103,7 +103,7 @@ final class FaultRun implements AutoCloseable {
             ensemble.started("-Dreadonlymode.enabled=true");
         }
         if (schedule.has(Fault.Kind::needsOperator)) {
-            ensemble.with("skipACL=yes");
+            ensemble.with(EnsembleOperator.SUPERUSER);
         }
         List<Member> voters = new ArrayList<>();
         for (Member member : ensemble.members()) {
