@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TakeoverIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final int CLIENTS = 12;
+    private static final int LOG_LINES = 100;
 
     @TempDir
     Path directory = Path.of("");
@@ -120,9 +122,25 @@ class TakeoverIT {
                 DISTRIBUTION.directory().resolve("bin/zkTool.sh").toString(), "takeover", String.join(",", members)));
         words.addAll(List.of(options));
         try (Running run = Running.start(directory, Map.of("ZK_SERVER_HEAP", "64"), words)) {
-            assertEquals(exitCode, run.exitCode(Running.PATIENCE.multipliedBy(5)), run.text());
+            int actual = run.exitCode(Running.PATIENCE.multipliedBy(5));
+            assertEquals(exitCode, actual, actual == exitCode ? "" : run.text() + serverLogs());
             return run.text();
         }
+    }
+
+    /** Returns the end of each server's log, for a failure message. */
+    private String serverLogs() throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path log : files.filter(file -> file.toString().endsWith(".log"))
+                    .sorted()
+                    .toList()) {
+                List<String> lines = Files.readAllLines(log);
+                text.append("\n").append(log).append(":\n");
+                text.append(String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())));
+            }
+        }
+        return text.toString();
     }
 
     /** The option that checks the named configuration file of each member. */
