@@ -80,11 +80,15 @@ final class SubtreeImport {
                     "the file is not an export: its first line is not \"" + SubtreeFormat.HEADER + "\"");
         }
         for (long number = firstLine; lines.hasNext(); number++) {
+            String line = lines.next();
+            if (line.isBlank()) {
+                continue;
+            }
             if (entries.size() == PART_LINES_MAX) {
                 throw new RefusedException(
                         RefusedException.TOO_LARGE, "a request may contain at most " + PART_LINES_MAX + " znodes");
             }
-            entries.add(parse(lines.next(), version, number));
+            entries.add(parse(line, version, number));
         }
     }
 

@@ -260,4 +260,13 @@ class SubtreeOperationsTest {
         assertPage(200, "\"children\":1", ann.post(API + "stats", "/a", "since", zxid));
         assertPage(400, "paths", ann.post(API + "stats", "/a\n".repeat(LiveStats.PATHS_MAX + 1)));
     }
+
+    @Test
+    void anExportThatAnEditorHasSavedIsImported() {
+        String file = HEADER + "\t-\t1" + OPEN + "/space \t\t0" + OPEN;
+        String edited = (char) 0xfeff + file.replace("\n", "  \r\n") + "\r\n";
+
+        assertPage(200, "\"missing\":2", ann.post(API + "import", edited, "path", "/app", "step", "create"));
+        assertEquals(file, export("/app"));
+    }
 }

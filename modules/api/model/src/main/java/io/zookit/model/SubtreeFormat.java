@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * ACL entries. In paths and ACL entries, backslashes, control characters and line separators are written as a
  * backslash, {@code u} and four hexadecimal digits. Version 1 of the format has neither sequence counters nor escapes.
  *
- * <p>Znodes are listed depth-first, with siblings in name order.
+ * <p>Znodes are listed depth-first, with siblings in name order. Readers ignore what editors add: a byte order mark,
+ * blank lines, carriage returns, and white space at the end of a line.
  */
 public final class SubtreeFormat {
     /** The first line of a file in the current format. */
@@ -40,10 +41,12 @@ public final class SubtreeFormat {
 
     /** Returns the format version that the first line of a file declares, or 0 if it is not a header. */
     public static int version(@Nullable String header) {
-        if (HEADER.equals(header)) {
+        String text =
+                header == null ? "" : header.replaceFirst("^\\x{feff}", "").stripTrailing();
+        if (HEADER.equals(text)) {
             return 2;
         }
-        return HEADER_1.equals(header) ? 1 : 0;
+        return HEADER_1.equals(text) ? 1 : 0;
     }
 
     /** Returns the line of a znode in the current format, including the line feed. */
@@ -67,7 +70,7 @@ public final class SubtreeFormat {
     public static Entry parse(String line, int version) {
         Entry entry;
         try {
-            entry = parseFields(line.split("\t", -1), version == 1);
+            entry = parseFields(line.stripTrailing().split("\t", -1), version == 1);
         } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw new IllegalArgumentException("cannot be parsed", invalid);
         }

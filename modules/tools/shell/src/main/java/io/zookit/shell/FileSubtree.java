@@ -41,7 +41,12 @@ final class FileSubtree implements Subtree {
             }
             AtomicLong lineNumber = new AtomicLong(1);
             return opened.lines()
-                    .map(line -> entry(line, lineNumber.incrementAndGet(), version))
+                    .<Entry>mapMulti((line, entries) -> {
+                        long number = lineNumber.incrementAndGet();
+                        if (!line.isBlank()) {
+                            entries.accept(entry(line, number, version));
+                        }
+                    })
                     .iterator();
         } catch (IOException failure) {
             throw CommandException.failed("Cannot read " + name + ": " + failure);

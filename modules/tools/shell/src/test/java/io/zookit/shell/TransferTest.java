@@ -190,4 +190,16 @@ class TransferTest {
         run("create /to/ab", "mirror /from /to");
         assertEquals(List.of(), znodes.children("/to"));
     }
+
+    @Test
+    void anExportThatAnEditorHasSavedIsImported() throws IOException {
+        run("create /from top", "create /from/empty ''", "create '/from/space '", "cp /from file:" + file);
+        String edited = (char) 0xfeff + Files.readString(file).replace("\n", " \t \r\n") + "\r\n  \r\n";
+        Files.writeString(file, edited);
+
+        run("cp file:" + file + " /to", "diff /from /to");
+
+        Files.writeString(file, edited + "/z\t!\r\n");
+        assertFails("cp file:" + file + " /other", "line 7 cannot be parsed");
+    }
 }
