@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.backup.Backup;
 import io.zookit.backup.BackupSummary;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -38,7 +39,8 @@ final class BackupCommand implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "The backup file. An existing backup is replaced when the new one is complete.")
+            description =
+                    "The backup file, or - for standard output. An existing backup is replaced when the new one is complete.")
     private Path file = Path.of("");
 
     @Option(
@@ -49,17 +51,19 @@ final class BackupCommand implements Callable<Integer> {
     private String path = "/";
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Main tools = Console.require(main);
         CommandLine line = Console.require(spec).commandLine();
-        PrintWriter out = line.getOut();
         TerminalProgress progress = new TerminalProgress(line.getErr(), tools.properties(), "znodes read");
-        BackupSummary summary = new Backup(
-                        server.connection(servers, tools.properties(), line), Clock.systemUTC(), progress)
-                .take(path, file);
-        progress.end();
-        out.println(BackupText.of(summary) + ", now in " + file);
-        out.flush();
+        Backup backup = new Backup(server.connection(servers, tools.properties(), line), Clock.systemUTC(), progress);
+        try (BackupFile target = BackupFile.toWrite(file, tools.properties())) {
+            BackupSummary summary = backup.take(path, target.path());
+            progress.end();
+            target.publish();
+            PrintWriter out = target.isPipe() ? line.getErr() : line.getOut();
+            out.println(BackupText.of(summary) + (target.isPipe() ? "" : ", now in " + file));
+            out.flush();
+        }
         return Main.EXIT_NORMAL;
     }
 }

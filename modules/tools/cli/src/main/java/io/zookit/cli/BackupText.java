@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Output and help text shared by the backup commands. */
@@ -31,7 +32,7 @@ final class BackupText {
      *
      * @return the exit code, or {@code null} if the argument is not a backup file
      */
-    static @Nullable Integer verify(String place, PrintWriter out) {
+    static @Nullable Integer verify(String place, Map<String, String> properties, PrintWriter out) {
         Path file;
         try {
             file = Path.of(place);
@@ -39,11 +40,11 @@ final class BackupText {
             // On Windows, STORAGE:DATADIR is not a valid path.
             return null;
         }
-        try {
-            if (!BackupReader.mayBeBackup(file)) {
+        try (BackupFile source = BackupFile.toRead(file, properties)) {
+            if (!source.isPipe() && !BackupReader.mayBeBackup(file)) {
                 return null;
             }
-            out.println("backup: valid, " + of(BackupReader.verify(file)));
+            out.println("backup: valid, " + of(BackupReader.verify(source.path())));
             return Main.EXIT_NORMAL;
         } catch (DamagedBackupException damaged) {
             out.println("backup: INVALID: " + damaged.getMessage());

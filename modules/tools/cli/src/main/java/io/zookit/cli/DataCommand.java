@@ -46,7 +46,7 @@ abstract class DataCommand implements Callable<Integer> {
      * @return the exit code, or {@code null} if the argument is not such a file
      */
     @Nullable
-    Integer runOnFile(PrintWriter out) {
+    Integer runOnFile(Main tools, PrintWriter out) {
         return null;
     }
 
@@ -66,7 +66,7 @@ abstract class DataCommand implements Callable<Integer> {
     public final Integer call() {
         checkOptions();
         PrintWriter out = Console.require(spec).commandLine().getOut();
-        Integer file = runOnFile(out);
+        Integer file = runOnFile(Console.require(main), out);
         if (file != null) {
             out.flush();
             return file;

@@ -7,12 +7,14 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.storage.StorageException;
 import java.io.BufferedReader;
+import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -105,9 +107,11 @@ public final class Main {
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
         Map<String, String> properties = new HashMap<>(Config.processProperties());
-        String credentials = System.getenv(ServerOptions.ENVIRONMENT);
-        if (credentials != null) {
-            properties.put(ServerOptions.ENVIRONMENT, credentials);
+        for (String name : List.of(ServerOptions.ENVIRONMENT, BackupFile.DIRECTORY_VARIABLE)) {
+            String value = System.getenv(name);
+            if (value != null) {
+                properties.put(name, value);
+            }
         }
         System.exit(commandLine(properties).execute(args));
     }
@@ -152,8 +156,13 @@ public final class Main {
     }
 
     /** Returns standard output, for bytes that are not text. */
-    static OutputStream standardOutput() {
+    static PrintStream standardOutput() {
         return System.out;
+    }
+
+    /** Returns standard input, for bytes that are not text. */
+    static InputStream standardInput() {
+        return System.in;
     }
 
     /** Returns the system properties. */

@@ -33,7 +33,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = new ServerOptions();
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The backup.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for standard input.")
     private Path file = Path.of("");
 
     @Parameters(index = "1", paramLabel = "SERVERS", description = BackupText.SERVERS)
@@ -92,9 +92,10 @@ final class RestoreCommand implements Callable<Integer> {
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
+        Restore restore = new Restore(server.connection(servers, tools.properties(), line), progress);
         RestoreSummary summary;
-        try {
-            summary = new Restore(server.connection(servers, tools.properties(), line), progress).run(file, options);
+        try (BackupFile source = BackupFile.toRead(file, tools.properties())) {
+            summary = restore.run(source.path(), options);
         } catch (IOException unreadable) {
             throw new ToolException(file + " cannot be read: " + unreadable);
         }

@@ -14,15 +14,15 @@ import picocli.CommandLine.Command;
         name = "verify",
         description =
                 "Verify the checksums of all snapshots and the log, then check whether a server would start. If PLACE"
-                        + " is a backup file, verify and summarize the backup.",
+                        + " is a backup file, or - for standard input, verify and summarize the backup.",
         mixinStandardHelpOptions = true)
 final class VerifyCommand extends DataCommand {
     private int findings;
 
     @Override
     @Nullable
-    Integer runOnFile(PrintWriter out) {
-        return BackupText.verify(place(), out);
+    Integer runOnFile(Main tools, PrintWriter out) {
+        return BackupText.verify(place(), tools.properties(), out);
     }
 
     @Override
