@@ -72,6 +72,7 @@
         <picocli.version>4.7.7</picocli.version>
         <jline.version>4.7.0</jline.version>
         <jspecify.version>1.0.0</jspecify.version>
+        <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
 
         <!-- Tests only. -->
         <junit.version>5.14.3</junit.version>
