@@ -12,13 +12,17 @@ import io.zookit.assembly.Fault.Target;
 import io.zookit.assembly.FaultSchedule.MemberPlan;
 import io.zookit.assembly.FaultSchedule.Option;
 import io.zookit.assembly.FaultSchedule.Software;
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -77,6 +81,46 @@ class MixedScenariosIT {
                     assertFalse(tree.containsKey("/never-0"), tree::toString);
                     run.startClients();
                 });
+    }
+
+    /** Apache ZooKeeper also writes such a snapshot when it wins an election and then fails to lead. */
+    @Test
+    void anApacheVoterThatCompletesTheQuorumDropsTheUncommittedWritesInItsSnapshot(TestInfo test) throws Exception {
+        FaultSuite.runScenario(test, FaultSchedule.of(BUILD, APACHE, BUILD).with(Option.LINKS), run -> {
+            run.startMembers(1, 2);
+            Ensemble ensemble = run.ensemble();
+            Member apache = ensemble.awaitLeader();
+            assertEquals(2, apache.id());
+            killWithUncommittedWrites(ensemble, apache);
+            snapshotWholeLog(apache);
+            try (Client client = ensemble.client()) {
+                create(client, "/after", CreateMode.PERSISTENT);
+            }
+            ensemble.member(3).kill();
+            Waiting.until(() -> !ensemble.member(1).serves(), () -> "server 1 has no quorum");
+
+            apache.startAgain();
+            ensemble.awaitAll();
+            ensemble.member(3).startAgain();
+            ensemble.awaitAll();
+
+            assertEquals(Set.of("/zookeeper", "/kept", "/after"), topLevel(ensemble));
+            run.startClients();
+        });
+    }
+
+    private static void snapshotWholeLog(Member apache) throws IOException {
+        FileTxnSnapLog files =
+                new FileTxnSnapLog(apache.data().toFile(), apache.data().toFile());
+        try {
+            DataTree tree = new DataTree();
+            ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
+            files.restore(tree, sessions, (header, txn, digest) -> {});
+            assertNotNull(tree.getNode("/never-0"));
+            files.save(tree, sessions, true);
+        } finally {
+            files.close();
+        }
     }
 
     private static void killWithUncommittedWrites(Ensemble ensemble, Member leader) throws Exception {

@@ -31,6 +31,7 @@ final class Core {
     final Election election;
     final EmptyHistoryRule emptyHistory;
     final MemberDirectory directory;
+    final SnapshotOffers snapshotOffers = new SnapshotOffers();
 
     private final Random random;
 

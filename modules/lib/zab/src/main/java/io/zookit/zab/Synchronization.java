@@ -47,7 +47,11 @@ final class Synchronization {
                 // yet, and the quorum may need this learner.
                 broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
         if (plan.truncate() && needsSnapshotToRollBack(learner, committed)) {
-            plan = SyncPlan.snapshot(learner.lastZxid(), core.log.history().upTo(committed), logMax);
+            if (broadcast.hasBegun() || !core.isVoter(learner.serverId())) {
+                plan = SyncPlan.snapshot(learner.lastZxid(), core.log.history().upTo(committed), logMax);
+            } else if (offerStoredSnapshot(learner)) {
+                return;
+            }
         }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (learner.isObserver() && isAtLimit(snapshot)) {
@@ -74,9 +78,23 @@ final class Synchronization {
      * of a later epoch supersedes it. Such a member offers no protocol extension.
      */
     private boolean needsSnapshotToRollBack(Learner learner, long committedZxid) {
-        return !learner.supportsSessionFencing()
-                && broadcast.hasBegun()
-                && Zxid.epoch(committedZxid) > Zxid.epoch(learner.lastZxid());
+        return !learner.supportsSessionFencing() && Zxid.epoch(committedZxid) > Zxid.epoch(learner.lastZxid());
+    }
+
+    /**
+     * Sends the stored snapshot, however old, to a diverged voter that the quorum may need. The snapshot may lack
+     * transactions that the voter has acknowledged. That is safe, because a quorum without this voter has started a
+     * later epoch with them. A voter that reports committed data runs Zookit, and is truncated instead.
+     */
+    private boolean offerStoredSnapshot(Learner learner) {
+        if (core.election.hasCommitted(learner.serverId())
+                || !core.snapshotOffers.tryOffer(learner.serverId(), learner.lastZxid())) {
+            return false;
+        }
+        learner.startSync(true);
+        learner.step(Learner.Step.STREAMING);
+        core.effects.sendSnapshot(learner.link(), core.log.history().afterZxid());
+        return true;
     }
 
     private boolean isAtLimit(boolean snapshot) {
