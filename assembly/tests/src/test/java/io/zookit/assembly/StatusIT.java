@@ -57,6 +57,11 @@ class StatusIT {
             ensemble.start(2);
             ensemble.awaitAll();
             ensemble.start(3);
+            ensemble.awaitAll();
+            // A member that has joined by a snapshot compares digests only from the next transaction on.
+            for (Member member : ensemble.members()) {
+                Client.connect(member.connectString()).close();
+            }
             String first = ensemble.member(1).connectString();
             Map<String, Object> healthy = awaitStates(first, "serving", "serving", "serving");
             assertEquals(1, healthy.get("fault_tolerance"));
