@@ -115,11 +115,13 @@ public final class Pipeline implements AutoCloseable {
         this.executor = new StateExecutor(this::runCycle, parts.transport());
 
         RequestRing requests = new RequestRing(options.requestRingSize());
+        EnsembleConsensus ensemble = parts.consensus() instanceof EnsembleConsensus member ? member : null;
+        int logSlots = Math.max(
+                options.logRingSize(), ensemble == null ? 1 : options.ensemble().logSlotsMin());
         LogWaitStrategy logWait = new LogWaitStrategy();
         // There is one producer at a time, but not always the same thread, so a single-producer ring cannot be used.
-        RingBuffer<LogEvent> log = RingBuffer.createMultiProducer(LogEvent::new, options.logRingSize(), logWait);
+        RingBuffer<LogEvent> log = RingBuffer.createMultiProducer(LogEvent::new, logSlots, logWait);
         this.tasks = new StateTaskQueue(executor::schedule);
-        EnsembleConsensus ensemble = parts.consensus() instanceof EnsembleConsensus member ? member : null;
         this.role = new ServerRole(ensemble == null);
         // An ensemble member retains log records for learners, so each record needs its own array.
         RecordRing records = new RecordRing(role.isStandalone() ? RecordRing.BYTES : 0);
