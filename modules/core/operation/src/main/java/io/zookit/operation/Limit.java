@@ -18,6 +18,8 @@ public enum Limit {
     REQUESTS("request_throttle_wait_count", "globalOutstandingLimit"),
     /** The memory of outstanding requests. */
     LARGE_REQUEST_BYTES("large_requests_delayed", "largeRequestMaxBytes"),
+    /** The memory of the writes that other members have forwarded to this leader. */
+    FORWARDED_BYTES("forwarded_writes_rejected", ""),
     /** The total size of responses that clients have not read yet. */
     UNREAD_ANSWERS("large_answers_delayed", "limits.unreadAnswerBytes"),
     /** The time for which a client may leave its responses unread. */

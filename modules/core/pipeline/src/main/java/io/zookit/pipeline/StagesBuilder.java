@@ -44,6 +44,7 @@ import io.zookit.pipeline.ensemble.ExtensionSupport;
 import io.zookit.pipeline.ensemble.ForwardedWrites;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.LeaderWrites;
+import io.zookit.pipeline.ensemble.LearnerRequestQueue;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.inspection.EnsembleMemberFacts;
@@ -413,7 +414,8 @@ final class StagesBuilder {
                 parts.expiry(),
                 parts.sessionIds(),
                 options.ensemble().sessionScope(),
-                new Operations(MemberControl.NONE, extensions.extensions()));
+                new Operations(MemberControl.NONE, extensions.extensions()),
+                new LearnerRequestQueue(memory, violations));
         WritePath leaderWrites = new LeaderWrites(localWrites, leader, forwarder);
         WritePath forwardedWrites = new ForwardedWrites(forwarder, responses, replies, extensions::isLeaderCapable);
         Supplier<WritePath> writes = () -> role.forwards() ? forwardedWrites : leaderWrites;

@@ -28,6 +28,7 @@ import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.ensemble.ForwardedWrites;
 import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.LeaderWrites;
+import io.zookit.pipeline.ensemble.LearnerRequestQueue;
 import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
 import io.zookit.pipeline.limits.ConnectionRate;
@@ -142,7 +143,17 @@ public final class PipelineFixture {
         txnFactory = new TxnFactory(state, access, limits, dataLimit, false, 1 << 20, consensus::changeMembers);
         forwarder = new RequestForwarder(server, consensus, proposals, responses, ids);
         leader = new LeaderRequestHandler(
-                server, consensus, proposals, propose, txnFactory, replies, expiry, ids, scope, new Operations());
+                server,
+                consensus,
+                proposals,
+                propose,
+                txnFactory,
+                replies,
+                expiry,
+                ids,
+                scope,
+                new Operations(),
+                new LearnerRequestQueue(memory, violations));
         WritePath leaderWrites =
                 new LeaderWrites(new LocalWrites(txnFactory, propose, proposals, responses), leader, forwarder);
         WritePath forwardedWrites = new ForwardedWrites(forwarder, responses, replies, () -> false);

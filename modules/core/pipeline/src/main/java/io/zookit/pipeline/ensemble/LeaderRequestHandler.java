@@ -67,8 +67,7 @@ public final class LeaderRequestHandler {
     private final SessionScope sessionScope;
     private final Operations operations;
 
-    /** Requests of learners that wait for proposal credits, in order of arrival. */
-    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final LearnerRequestQueue waiting;
     /**
      * The link that owns each session. A session that has not moved in this epoch belongs to the first link that forwards one of its requests;
      * at most one member can do that (see {@code SessionMoves}).
@@ -111,7 +110,9 @@ public final class LeaderRequestHandler {
             SessionExpiry expiry,
             SessionIds ids,
             SessionScope sessionScope,
-            Operations operations) {
+            Operations operations,
+            LearnerRequestQueue waiting) {
+        this.waiting = waiting;
         this.operations = operations;
         this.state = server.state();
         this.role = server.role();
@@ -135,16 +136,36 @@ public final class LeaderRequestHandler {
 
     /** Queues a request that a learner has forwarded. */
     public void requested(long learner, ForwardedRequest request) {
-        if (role.leads()) {
-            if (request.opCode() == MoveRecords.OP_CODE) {
-                // The session must not expire while its move waits for credits.
-                Session<ClientConnection> session = find(request.sessionId());
-                if (session != null) {
-                    restartTimeout(session.id(), session.timeoutMillis());
-                }
-            }
-            waiting.add(() -> process(learner, request));
+        if (!role.leads()) {
+            return;
         }
+        long sessionId = request.sessionId();
+        int cxid = request.cxid();
+        if (request.opCode() == MoveRecords.OP_CODE) {
+            // The session must not expire while its move waits for credits.
+            Session<ClientConnection> session = find(sessionId);
+            if (session != null) {
+                restartTimeout(sessionId, session.timeoutMillis());
+            }
+        }
+        if (request.opCode() == OpCode.SYNC.code()) {
+            waiting.add(() -> consensus.syncFor(learner));
+        } else if (request.opCode() == OpCode.CLOSE_SESSION.code()) {
+            // Without the identities, which it does not need, a close always fits.
+            ForwardedRequest close = new ForwardedRequest(sessionId, cxid, request.opCode(), new byte[0], null);
+            waiting.add(() -> process(learner, close));
+        } else if (!waiting.offer(request, () -> process(learner, request))) {
+            waiting.add(() -> refuse(learner, sessionId, cxid));
+        }
+    }
+
+    /** Proposes the error for a write that did not fit. A learner expects a transaction for each of its writes. */
+    private void refuse(long learner, long sessionId, int cxid) {
+        Session<ClientConnection> session = find(sessionId);
+        boolean hasMoved = session != null && isElsewhere(session, learner);
+        propose.propose(
+                propose.nextHeader(sessionId, cxid),
+                TxnFactory.rejected(hasMoved ? ErrorCode.SESSION_MOVED : ErrorCode.THROTTLED_OP));
     }
 
     /** Sends the revalidation responses that are due, and processes as many queued requests as learners get credits. */
@@ -163,10 +184,6 @@ public final class LeaderRequestHandler {
     }
 
     private void process(long learner, ForwardedRequest request) {
-        if (request.opCode() == OpCode.SYNC.code()) {
-            consensus.syncFor(learner);
-            return;
-        }
         if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES) {
             move(learner, request.sessionId(), JuteReader.of(request.body()).readInt(), request.cxid());
             return;

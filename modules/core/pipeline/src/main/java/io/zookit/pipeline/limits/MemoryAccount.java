@@ -56,6 +56,7 @@ public final class MemoryAccount {
     private final AtomicLong chargedRequestBytes = new AtomicLong();
     private final AtomicLong releasedRequestBytes = new AtomicLong();
     private long identityBytes;
+    private long forwardedBytes;
     private long proposalBytes;
     private long outputBytes;
     private long dataBytes;
@@ -92,7 +93,7 @@ public final class MemoryAccount {
             connectionBytesMax = Long.MAX_VALUE;
         } else {
             long floor = (long) (now.heapBytes() * FREE_PART_MIN);
-            freeBytes = Math.max(floor, clientBytesMax() - residentClientBytes());
+            freeBytes = Math.max(floor, clientBytesMax() - residentClientBytes() - forwardedBytes);
             connectionBytesMax = Math.max(floor, clientBytesMax() - floor - watchBytes - identityBytes);
         }
         requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
@@ -115,7 +116,7 @@ public final class MemoryAccount {
 
     /** Returns all memory that is charged to clients. */
     public long clientBytes() {
-        return residentClientBytes() + requestBytes() + proposalBytes + outputBytes;
+        return residentClientBytes() + requestBytes() + forwardedBytes + proposalBytes + outputBytes;
     }
 
     /** Returns the memory of the data and of all clients. */
@@ -203,6 +204,17 @@ public final class MemoryAccount {
 
     private long requestBytes() {
         return chargedRequestBytes.get() - releasedRequestBytes.get();
+    }
+
+    /** Charges the memory of a learner's request at the leader, or releases it if the number is negative. */
+    public void chargeForwarded(long bytes) {
+        forwardedBytes += bytes;
+    }
+
+    /** Returns whether the leader can queue a learner's request. Such requests may take half of the free memory. */
+    public boolean admitsForwarded(long bytes) {
+        divide();
+        return forwardedBytes + bytes <= freeBytes;
     }
 
     // ---- proposals
