@@ -13,4 +13,11 @@
     <artifactId>zookit-config</artifactId>
     <name>Zookit modules: config</name>
     <description>Parses zoo.cfg into immutable values that record their origin.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-wire</artifactId>
+        </dependency>
+    </dependencies>
 </project>

@@ -19,5 +19,9 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-model</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-wire</artifactId>
+        </dependency>
     </dependencies>
 </project>

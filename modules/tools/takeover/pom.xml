@@ -20,6 +20,10 @@
             <artifactId>zookit-client</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-status</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>

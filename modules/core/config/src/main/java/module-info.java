@@ -3,6 +3,7 @@
  * properties, which it does in {@link io.zookit.config.Config#processProperties()}.
  */
 module io.zookit.config {
+    requires io.zookit.wire;
     requires static org.jspecify;
 
     exports io.zookit.config;

@@ -2,6 +2,7 @@
 module io.zookit.takeover {
     requires info.picocli;
     requires io.zookit.client;
+    requires io.zookit.status;
     requires static org.jspecify;
 
     exports io.zookit.takeover;

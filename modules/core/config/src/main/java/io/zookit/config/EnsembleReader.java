@@ -1,5 +1,10 @@
 package io.zookit.config;
 
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.ServerLine;
+import java.util.Optional;
 import io.zookit.config.Ensemble.Address;
 import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
@@ -15,15 +20,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Parses the group and weight lines, and server lines of the form {@code
- * server.N=host:quorumPort:electionPort[:role][|more addresses][;[clientHost:]clientPort[;[clientHost:]securePort]]}. IPv6 addresses are enclosed
- * in brackets.
- */
+/** Reads the server, group and weight lines of a configuration, and reports each problem with its source line. */
 final class EnsembleReader {
-    private static final String FORM =
-            "expected host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort[;[clientHost:]securePort]].";
-
     private final boolean severalAddresses;
     private final List<Problem> problems;
     private final Map<Long, Member> members = new TreeMap<>();
@@ -33,18 +31,6 @@ final class EnsembleReader {
     private EnsembleReader(boolean severalAddresses, List<Problem> problems) {
         this.severalAddresses = severalAddresses;
         this.problems = problems;
-    }
-
-    /** Signals a malformed line. The problem message shows the line, followed by the reason. */
-    private static final class Malformed extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final String reason;
-
-        Malformed(String reason) {
-            super(reason);
-            this.reason = reason;
-        }
     }
 
     /**
@@ -68,119 +54,47 @@ final class EnsembleReader {
         try {
             OptionalLong id = ValueText.number(entry.key().substring(entry.key().indexOf('.') + 1));
             if (id.isEmpty() || id.getAsLong() < 0) {
-                throw new Malformed("the part after the dot must be a whole number.");
+                throw new MembershipFormatException("the part after the dot must be a whole number.");
             }
             if (entry.key().startsWith("server.")) {
                 members.put(id.getAsLong(), member(id.getAsLong(), entry));
             } else if (entry.key().startsWith("group.")) {
-                groups.put(id.getAsLong(), groupMembers(entry.value()));
+                groups.put(id.getAsLong(), MembershipText.parseGroup(entry.value()));
             } else {
-                weights.put(id.getAsLong(), numberAtLeastZero(entry.value()));
+                weights.put(id.getAsLong(), MembershipText.parseWeight(entry.value()));
             }
-        } catch (Malformed malformed) {
+        } catch (MembershipFormatException malformed) {
+String reason = String.valueOf(malformed.getMessage());
             problems.add(Problem.error(
                     entry,
                     SyntaxHint.inValue(entry.value())
-                            .map(cause -> malformed.reason + " " + cause)
-                            .orElse(malformed.reason)));
+                            .map(cause -> reason + " " + cause)
+                            .orElse(reason)));
         }
     }
 
-    private Member member(long id, ConfigEntry entry) throws Malformed {
-        String[] sections = entry.value().split(";", -1);
-        if (sections.length > 3) {
-            throw new Malformed(FORM);
-        }
-        String[] parts = sections[0].split("\\|", -1);
-        if (parts.length > 1 && !severalAddresses) {
-            throw new Malformed("several addresses need multiAddress.enabled=true. Add that line or keep one address.");
+    private Member member(long id, ConfigEntry entry) {
+        ServerLine line = ServerLine.parse(id, entry.value());
+        if (line.addresses().size() > 1 && !severalAddresses) {
+            throw new MembershipFormatException("several addresses need multiAddress.enabled=true. Add that line or keep one address.");
         }
         List<Address> addresses = new ArrayList<>();
-        Set<Role> roles = new HashSet<>();
-        for (String part : parts) {
-            List<String> fields = fields(part.trim());
-            if (fields.size() == 2) {
-                throw new Malformed("the election port is missing. " + FORM);
-            }
-            if (fields.size() < 3 || fields.size() > 4) {
-                throw new Malformed(FORM);
-            }
-            addresses.add(new Address(fields.get(0), port(fields.get(1)), port(fields.get(2))));
-            roles.add(fields.size() == 4 ? role(fields.get(3)) : Role.PARTICIPANT);
+        for (ServerLine.Address address : line.addresses()) {
+            addresses.add(new Address(address.host(), fixed(address.quorumPort()), fixed(address.electionPort())));
         }
-        if (roles.size() > 1) {
-            throw new Malformed("all addresses of a server must have the same role.");
-        }
-        boolean plaintext = sections.length == 2 || (sections.length == 3 && !sections[1].isBlank());
-        List<ClientAddress> clients = plaintext ? List.of(clients(sections[1].trim())) : List.of();
-        List<ClientAddress> secure = sections.length == 3 ? List.of(clients(sections[2].trim())) : List.of();
-        return new Member(id, List.copyOf(addresses), roles.iterator().next(), clients, secure, entry);
+        Role role = line.voter() ? Role.PARTICIPANT : Role.OBSERVER;
+        return new Member(id, List.copyOf(addresses), role, clients(line.clientBinding()), clients(line.secureClientBinding()), entry);
     }
 
-    private static ClientAddress clients(String text) throws Malformed {
-        List<String> fields = fields(text);
-        return switch (fields.size()) {
-            case 1 -> new ClientAddress("0.0.0.0", port(fields.get(0)));
-            case 2 -> new ClientAddress(fields.get(0), port(fields.get(1)));
-            default -> throw new Malformed(FORM);
-        };
+    private static List<ClientAddress> clients(Optional<Endpoint> binding) {
+        return binding.map(bound -> List.of(new ClientAddress(bound.host(), fixed(bound.port())))).orElse(List.of());
     }
 
-    /**
-     * Splits text at colons. The first field may be enclosed in brackets and contain colons; the brackets are removed.
-     */
-    private static List<String> fields(String text) throws Malformed {
-        if (!text.startsWith("[")) {
-            return withoutBlanks(text.split(":", -1));
+    private static int fixed(int port) {
+        if (port == 0) {
+            throw new MembershipFormatException("others cannot connect to port 0. Choose a fixed port.");
         }
-        int end = text.indexOf(']');
-        if (end < 0 || end == 1 || end + 1 == text.length() || text.charAt(end + 1) != ':') {
-            throw new Malformed("an IPv6 address is written as [address]:port. " + FORM);
-        }
-        List<String> fields = new ArrayList<>();
-        fields.add(text.substring(1, end));
-        fields.addAll(withoutBlanks(text.substring(end + 2).split(":", -1)));
-        return fields;
-    }
-
-    private static List<String> withoutBlanks(String[] fields) throws Malformed {
-        List<String> trimmed = Arrays.stream(fields).map(String::trim).toList();
-        if (trimmed.contains("")) {
-            throw new Malformed(FORM);
-        }
-        return trimmed;
-    }
-
-    private static int port(String text) throws Malformed {
-        OptionalLong port = ValueText.number(text);
-        if (port.isEmpty() || port.getAsLong() < 1 || port.getAsLong() > 65535) {
-            throw new Malformed(text + " is not a port number. " + FORM);
-        }
-        return (int) port.getAsLong();
-    }
-
-    private static Role role(String text) throws Malformed {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "participant" -> Role.PARTICIPANT;
-            case "observer" -> Role.OBSERVER;
-            default -> throw new Malformed(text + " is not a role: expected participant or observer.");
-        };
-    }
-
-    private static List<Long> groupMembers(String value) throws Malformed {
-        List<Long> ids = new ArrayList<>();
-        for (String id : value.split(":", -1)) {
-            ids.add(numberAtLeastZero(id.trim()));
-        }
-        return List.copyOf(ids);
-    }
-
-    private static long numberAtLeastZero(String text) throws Malformed {
-        OptionalLong number = ValueText.number(text);
-        if (number.isEmpty() || number.getAsLong() < 0) {
-            throw new Malformed(text + " is not a non-negative integer.");
-        }
-        return number.getAsLong();
+        return port;
     }
 
     /** Checks that no two servers share a host and port, and that the ports of each server are distinct. */

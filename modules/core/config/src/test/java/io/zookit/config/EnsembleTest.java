@@ -88,7 +88,7 @@ class EnsembleTest {
         assertEquals(List.of("zoo.cfg:5 server.1=a:1:2:observer:5: " + FORM), errors("server.1=a:1:2:observer:5"));
         assertEquals(List.of("zoo.cfg:5 server.1=a:1:2;3;4;5: " + FORM), errors("server.1=a:1:2;3;4;5"));
         assertEquals(List.of("zoo.cfg:5 server.1=a::2: " + FORM), errors("server.1=a::2"));
-        assertEquals(List.of("zoo.cfg:5 server.1=a:0:2: 0 is not a port number. " + FORM), errors("server.1=a:0:2"));
+        assertEquals(List.of("zoo.cfg:5 server.1=a:0:2: others cannot connect to port 0. Choose a fixed port."), errors("server.1=a:0:2"));
         assertEquals(
                 List.of("zoo.cfg:5 server.1=a:1:65536: 65536 is not a port number. " + FORM),
                 errors("server.1=a:1:65536"));
@@ -104,8 +104,8 @@ class EnsembleTest {
                                 + " keep one address."),
                 errors("server.1=a:1:2|b:1:2"));
         assertEquals(
-                List.of("zoo.cfg:6 server.1=a:1:2|b:1:2:observer: all addresses of a server must have the same role."),
-                errors("multiAddress.enabled=true\nserver.1=a:1:2|b:1:2:observer"));
+                List.of("zoo.cfg:6 server.1=a:1:2:participant|b:1:2:observer: all addresses of a server must have the same role."),
+                errors("multiAddress.enabled=true\nserver.1=a:1:2:participant|b:1:2:observer"));
     }
 
     @Test
@@ -174,7 +174,7 @@ class EnsembleTest {
         assertEquals(Map.of(1L, 2L), ensemble.weights());
         assertEquals(
                 List.of(
-                        "zoo.cfg:10 weight.1=x: x is not a non-negative integer.",
+                        "zoo.cfg:10 weight.1=x: \"x\" is not a number.",
                         "zoo.cfg:8 group.1=1:9: there is no line server.9.",
                         "zoo.cfg:9 group.2=1:2:3: server 1 is in a group already."),
                 errors(servers + "group.1=1:9\ngroup.2=1:2:3\nweight.1=x\n"));

@@ -42,7 +42,7 @@ import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
-import io.zookit.status.Endpoint;
+import io.zookit.wire.Endpoint;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.TreeOptions;
 import java.net.InetSocketAddress;

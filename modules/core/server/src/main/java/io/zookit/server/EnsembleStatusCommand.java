@@ -3,7 +3,7 @@ package io.zookit.server;
 import io.zookit.monitoring.Inspection;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
-import io.zookit.status.Endpoint;
+import io.zookit.wire.Endpoint;
 import io.zookit.status.MembershipLookup;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.StatusCollector;

@@ -1,7 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,8 +78,8 @@ final class ActiveMembers {
     }
 
     private void moveClients(Membership before, Membership next) {
-        Member was = before.member(settings.zab().serverId());
-        Member is = next.member(settings.zab().serverId());
+        ServerLine was = before.member(settings.zab().serverId());
+        ServerLine is = next.member(settings.zab().serverId());
         if (is != null
                 && !is.client().isEmpty()
                 && (was == null || !was.client().equals(is.client()))) {

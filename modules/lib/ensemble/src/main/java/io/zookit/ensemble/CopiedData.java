@@ -1,6 +1,6 @@
 package io.zookit.ensemble;
 
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -53,8 +53,8 @@ final class CopiedData {
     }
 
     private boolean isCopied(boolean listensEverywhere) {
-        Member here = configured.member(serverId);
-        Member there = stored.member(serverId);
+        ServerLine here = configured.member(serverId);
+        ServerLine there = stored.member(serverId);
         if (here == null || there == null || haveHostInCommon(here, there)) {
             return false;
         }
@@ -71,20 +71,20 @@ final class CopiedData {
         return others.isEmpty();
     }
 
-    private boolean staysWhereItIs(Member member) {
-        Member same = stored.member(member.id());
+    private boolean staysWhereItIs(ServerLine member) {
+        ServerLine same = stored.member(member.id());
         return same != null && haveHostInCommon(member, same);
     }
 
-    private static boolean haveHostInCommon(Member one, Member other) {
+    private static boolean haveHostInCommon(ServerLine one, ServerLine other) {
         return one.addresses().stream().anyMatch(address -> other.addresses().stream()
                 .anyMatch(same -> same.host().equals(address.host())));
     }
 
     /** Resolves the addresses of a member. Unknown host names are skipped. */
-    private Set<InetAddress> addresses(Member member) {
+    private Set<InetAddress> addresses(ServerLine member) {
         Set<InetAddress> addresses = new HashSet<>();
-        for (Member.Address address : member.addresses()) {
+        for (ServerLine.Address address : member.addresses()) {
             addresses.addAll(hosts.addresses(address.host()));
         }
         return addresses;
@@ -93,7 +93,7 @@ final class CopiedData {
     /** Formats the members and their addresses for a message. */
     static String hosts(Membership members) {
         List<String> hosts = new ArrayList<>();
-        for (Member member : members.members().values()) {
+        for (ServerLine member : members.members().values()) {
             List<String> addresses = new ArrayList<>();
             member.addresses().forEach(address -> addresses.add(address.host() + ":" + address.quorumPort()));
             hosts.add("server." + member.id() + " at " + String.join("|", addresses));

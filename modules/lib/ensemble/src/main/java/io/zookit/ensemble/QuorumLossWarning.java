@@ -1,6 +1,6 @@
 package io.zookit.ensemble;
 
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import io.zookit.zab.Phase;
 import java.util.Optional;
@@ -57,11 +57,11 @@ final class QuorumLossWarning {
     }
 
     private static String name(long id, Membership members) {
-        Member member = members.member(id);
+        ServerLine member = members.member(id);
         if (member == null) {
             return "server " + id;
         }
-        Member.Address address = member.addresses().get(0);
+        ServerLine.Address address = member.addresses().get(0);
         String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
         return "server " + id + " (" + host + ":" + address.electionPort() + ")";
     }

@@ -7,7 +7,7 @@ import io.zookit.model.ZnodePath;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.wire.WireFormatException;
 import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipFormatException;
+import io.zookit.wire.MembershipFormatException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipFormatException;
+import io.zookit.wire.MembershipFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
 import io.zookit.status.MemberStatus.PeerField;
 import java.util.HashMap;
 import java.util.List;

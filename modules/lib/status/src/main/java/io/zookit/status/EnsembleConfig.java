@@ -1,5 +1,10 @@
 package io.zookit.status;
 
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.Quorum;
+import io.zookit.wire.ServerLine;
+import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,9 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The membership of an ensemble. A set of voters is a quorum if it has more than half of the weight in each of a
- * majority of the groups. Groups with a total weight of zero are ignored. Without groups, the voters form one group
- * with equal weights. Immutable.
+ * The membership of an ensemble. Unlike the membership that a server uses, it may be incomplete while a tool edits it.
+ * Immutable.
  *
  * @param groups the group of each voter; empty if the ensemble has no groups
  * @param weights the weight of each voter; 1 if absent
@@ -26,9 +30,7 @@ import java.util.stream.Collectors;
  */
 public record EnsembleConfig(
         SortedMap<Long, ServerLine> servers, Map<Long, Long> groups, Map<Long, Long> weights, long version) {
-    private static final Pattern GROUP = Pattern.compile("group\\.([0-9]{1,18})=([0-9:]+)");
-    private static final Pattern WEIGHT = Pattern.compile("weight\\.([0-9]{1,18})=([0-9]{1,15})");
-    private static final Pattern VERSION = Pattern.compile("version=([0-9a-fA-F]{1,16})");
+    private static final Pattern MEMBERSHIP_LINE = Pattern.compile("\\s*((server|group|weight)\\.-?[0-9]+|version)\\s*=.*");
 
     /** Copies the maps. */
     public EnsembleConfig {
@@ -37,33 +39,26 @@ public record EnsembleConfig(
         weights = Map.copyOf(weights);
     }
 
-    /** Parses the data of {@code /zookeeper/config}, ignoring other lines. Returns empty if it has no server line. */
+    /**
+     * Parses the data of {@code /zookeeper/config} or the response to {@code conf}, ignoring other keys. Returns empty if
+     * the text has no server line, or an invalid one.
+     */
     public static Optional<EnsembleConfig> parse(String text) {
-        SortedMap<Long, ServerLine> servers = new TreeMap<>();
-        Map<Long, Long> groups = new TreeMap<>();
-        Map<Long, Long> weights = new TreeMap<>();
-        long version = 0;
-        for (String line : text.lines().map(String::strip).toList()) {
-            Matcher group = GROUP.matcher(line);
-            Matcher weight = WEIGHT.matcher(line);
-            Matcher versioned = VERSION.matcher(line);
-            if (line.startsWith("server.")) {
-                ServerLine.parse(line).ifPresent(server -> servers.put(server.id(), server));
-            } else if (group.matches()) {
-                for (String id : group.group(2).split(":", -1)) {
-                    if (id.matches("[0-9]{1,18}")) {
-                        groups.put(Long.parseLong(id), Long.parseLong(group.group(1)));
-                    }
-                }
-            } else if (weight.matches()) {
-                weights.put(Long.parseLong(weight.group(1)), Long.parseLong(weight.group(2)));
-            } else if (versioned.matches()) {
-                version = Long.parseUnsignedLong(versioned.group(1), 16);
-            }
+        MembershipText parsed;
+        try {
+            parsed = MembershipText.parse(text.lines().filter(MEMBERSHIP_LINE.asMatchPredicate()).collect(Collectors.joining("\n")));
+        } catch (MembershipFormatException malformed) {
+            return Optional.empty();
         }
-        return servers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new EnsembleConfig(servers, groups, weights, version));
+        Map<Long, Long> groups = new TreeMap<>();
+        parsed.groups().forEach((group, ids) -> ids.forEach(id -> groups.put(id, group)));
+        return parsed.servers().isEmpty() ? Optional.empty()
+                : Optional.of(new EnsembleConfig(parsed.servers(), groups, parsed.weights(), parsed.version()));
+    }
+
+    /** Returns the member that creates session ids with this top byte, which is the low byte of its server id. */
+    public long idWithLowByte(long idByte) {
+        return servers.keySet().stream().filter(id -> (id & 0xff) == idByte).findFirst().orElse(idByte);
     }
 
     /** Returns the ids of the participants, in ascending order. */
@@ -77,12 +72,13 @@ public record EnsembleConfig(
     /** Returns the voters of each group. */
     private SortedMap<Long, List<Long>> votersByGroup() {
         return voters().stream()
-                .filter(id -> groups.isEmpty() || groups.containsKey(id))
+                .filter(groups::containsKey)
                 .collect(Collectors.groupingBy(id -> groups.getOrDefault(id, 0L), TreeMap::new, Collectors.toList()));
     }
 
-    private long weight(long id) {
-        return groups.isEmpty() ? 1 : weights.getOrDefault(id, 1L);
+    /** Returns the quorum rule. */
+    public Quorum quorum() {
+        return Quorum.of(new TreeSet<>(voters()), votersByGroup(), weights);
     }
 
     /**
@@ -91,48 +87,9 @@ public record EnsembleConfig(
      * @return empty if the members do not form a quorum
      */
     public OptionalInt faultTolerance(Set<Long> running) {
-        List<Integer> costs = new ArrayList<>();
-        int counted = 0;
-        for (List<Long> group : votersByGroup().values()) {
-            long total = totalWeight(group);
-            counted += total > 0 ? 1 : 0;
-            int cost = failuresToLoseMajority(
-                    group.stream().filter(running::contains).toList(), total);
-            if (cost > 0) {
-                costs.add(cost);
-            }
-        }
-        int groupsToLose = costs.size() - counted / 2;
-        if (groupsToLose <= 0) {
-            return OptionalInt.empty();
-        }
-        int failures = costs.stream()
-                .sorted()
-                .limit(groupsToLose)
-                .mapToInt(Integer::intValue)
-                .sum();
-        return OptionalInt.of(failures - 1);
-    }
-
-    /**
-     * Returns the smallest number of failures after which the running members no longer have a majority of the total
-     * weight. Assumes the worst case, in which the members with the highest weights fail first.
-     */
-    private int failuresToLoseMajority(List<Long> running, long total) {
-        List<Long> heaviestFirst = running.stream()
-                .map(this::weight)
-                .sorted(Comparator.reverseOrder())
-                .toList();
-        int failures = 0;
-        for (long left = totalWeight(running); left > total / 2; failures++) {
-            left -= heaviestFirst.get(failures);
-        }
-        return failures;
-    }
-
-    private long totalWeight(Collection<Long> ids) {
-        return ids.stream().mapToLong(this::weight).sum();
-    }
+int failures = quorum().failuresToLose(running);
+return failures == 0 ? OptionalInt.empty() : OptionalInt.of(failures - 1);
+}
 
     /** Returns a copy in which a member is added or replaced. */
     public EnsembleConfig with(ServerLine server) {
@@ -159,15 +116,6 @@ public record EnsembleConfig(
 
     /** Returns the server, group and weight lines, as a reconfig request contains them. */
     public List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        servers.values().forEach(server -> lines.add(server.toString()));
-        if (!groups.isEmpty()) {
-            votersByGroup().forEach((group, ids) -> {
-                lines.add("group." + group + "="
-                        + ids.stream().map(String::valueOf).collect(Collectors.joining(":")));
-                ids.forEach(id -> lines.add("weight." + id + "=" + weight(id)));
-            });
-        }
-        return lines;
-    }
+return new MembershipText(version, servers, votersByGroup(), new TreeMap<>(weights)).lines();
+}
 }

@@ -1,5 +1,7 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
 import io.zookit.model.Zxid;
 import io.zookit.status.MemberStatus.Field;
 import java.util.LinkedHashMap;

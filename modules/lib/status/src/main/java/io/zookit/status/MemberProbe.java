@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
 import io.zookit.status.MemberStatus.Field;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberProbe {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
-    private static final int ID_BYTE_MASK = 0xff;
 
     private final Network network;
     private final MembershipLookup lookup;
@@ -111,11 +111,7 @@ final class MemberProbe {
         MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
         if (report.number(Field.ID) == null) {
             int idByte = found.get().idByte();
-            long id = EnsembleConfig.parse(found.get().config()).stream()
-                    .flatMap(config -> config.servers().keySet().stream())
-                    .filter(candidate -> (candidate & ID_BYTE_MASK) == idByte)
-                    .findFirst()
-                    .orElse((long) idByte);
+            long id = EnsembleConfig.parse(found.get().config()).map(config -> config.idWithLowByte(idByte)).orElse((long) idByte);
             completed.set(Field.ID, id);
         }
         return completed.build();

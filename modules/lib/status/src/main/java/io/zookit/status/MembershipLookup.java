@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
 import java.util.Optional;
 
 /**

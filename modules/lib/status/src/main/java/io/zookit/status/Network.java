@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
 import java.util.Optional;
 
 /** The network operations of a status query. Each operation has a timeout. Implementations must be thread-safe. */

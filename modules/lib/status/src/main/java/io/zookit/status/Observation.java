@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
 import io.zookit.status.MemberStatus.Field;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
 import io.zookit.status.ProbeException.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

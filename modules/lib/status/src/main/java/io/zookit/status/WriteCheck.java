@@ -1,5 +1,7 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
+
 /** Checks whether a serving member can commit a transaction, without changing a znode. Must be thread-safe. */
 @FunctionalInterface
 public interface WriteCheck {

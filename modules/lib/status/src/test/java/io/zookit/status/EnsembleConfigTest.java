@@ -88,19 +88,4 @@ class EnsembleConfigTest {
                 List.of("server.1=zk1:2888:3888:participant", "group.1=1", "weight.1=5"),
                 config.without(2).without(3).lines());
     }
-
-    @Test
-    void clientAddressesUseTheMembersHostForAWildcard() {
-        ServerLine line = ServerLine.parse("4=[fd00::4]:2888:3888|zk4:2888:3888:observer;0.0.0.0:2181;2281")
-                .orElseThrow();
-        assertEquals(Optional.of(new Endpoint("fd00::4", 2181)), line.clientAddress());
-        assertEquals(Optional.of(new Endpoint("fd00::4", 2281)), line.secureClientAddress());
-        assertEquals(Optional.of(line), ServerLine.parse(line.toString()));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "4", "4=zk4", "4=zk4:2888", "4=zk4:2888:99999", "x=zk4:1:2", "4=zk4:1:2;3,5=zk5:1:2"})
-    void invalidLinesAreRejected(String text) {
-        assertTrue(ServerLine.parse(text).isEmpty());
-    }
 }

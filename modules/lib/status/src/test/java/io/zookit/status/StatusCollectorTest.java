@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.wire.Endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;

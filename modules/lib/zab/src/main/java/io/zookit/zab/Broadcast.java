@@ -1,5 +1,7 @@
 package io.zookit.zab;
 
+import io.zookit.wire.Quorum;
+import io.zookit.wire.ServerLine;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage;
@@ -247,8 +249,8 @@ final class Broadcast implements BroadcastState {
      */
     private long designatedLeader() {
         Membership next = core.newestMembership();
-        Member self = next.member(core.serverId());
-        Member before = core.membership().member(core.serverId());
+        ServerLine self = next.member(core.serverId());
+        ServerLine before = core.membership().member(core.serverId());
         if (self != null && self.voter() && before != null && self.addresses().equals(before.addresses())) {
             return core.serverId();
         }

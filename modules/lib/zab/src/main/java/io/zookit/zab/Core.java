@@ -1,5 +1,6 @@
 package io.zookit.zab;
 
+import io.zookit.wire.Quorum;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;

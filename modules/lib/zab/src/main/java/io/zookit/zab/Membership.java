@@ -1,5 +1,9 @@
 package io.zookit.zab;
 
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.Quorum;
+import io.zookit.wire.ServerLine;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -21,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Membership(
         long version,
-        SortedMap<Long, Member> members,
+        SortedMap<Long, ServerLine> members,
         SortedMap<Long, List<Long>> groups,
         SortedMap<Long, Long> weights) {
     /** The server id that means "no server". */
@@ -76,7 +80,8 @@ public record Membership(
      * @throws MembershipFormatException if the text is not a valid membership
      */
     public static Membership parse(String text) {
-        return MembershipText.parse(text);
+        MembershipText parsed = MembershipText.parse(text);
+return new Membership(parsed.version(), parsed.servers(), parsed.groups(), parsed.weights());
     }
 
     /**
@@ -108,11 +113,11 @@ public record Membership(
      * {@code version} in hexadecimal.
      */
     public String text() {
-        return MembershipText.of(this);
+        return new MembershipText(version, members, groups, weights).toString();
     }
 
     /** Returns the member with this id, or {@code null}. */
-    public @Nullable Member member(long id) {
+    public @Nullable ServerLine member(long id) {
         return members.get(id);
     }
 
@@ -121,9 +126,9 @@ public record Membership(
         return voters(members);
     }
 
-    private static SortedSet<Long> voters(SortedMap<Long, Member> members) {
+    private static SortedSet<Long> voters(SortedMap<Long, ServerLine> members) {
         SortedSet<Long> voters = new TreeSet<>();
-        for (Member member : members.values()) {
+        for (ServerLine member : members.values()) {
             if (member.voter()) {
                 voters.add(member.id());
             }
@@ -133,13 +138,13 @@ public record Membership(
 
     /** Returns whether a server is a voter. */
     public boolean isVoter(long id) {
-        Member member = members.get(id);
+        ServerLine member = members.get(id);
         return member != null && member.voter();
     }
 
     /** Returns whether a server is a non-voting member. */
     public boolean isObserver(long id) {
-        Member member = members.get(id);
+        ServerLine member = members.get(id);
         return member != null && !member.voter();
     }
 
@@ -150,16 +155,7 @@ public record Membership(
 
     /** Returns the quorum rule of this membership. */
     public Quorum quorum() {
-        if (groups.isEmpty()) {
-            return new Quorum.Majority(voters());
-        }
-        SortedMap<Long, SortedMap<Long, Long>> weighted = new TreeMap<>();
-        groups.forEach((group, ids) -> {
-            SortedMap<Long, Long> inGroup = new TreeMap<>();
-            ids.forEach(id -> inGroup.put(id, weight(id)));
-            weighted.put(group, inGroup);
-        });
-        return new Quorum.Hierarchy(weighted);
+        return Quorum.of(voters(), groups, weights);
     }
 
     /** Returns a copy with another version. */

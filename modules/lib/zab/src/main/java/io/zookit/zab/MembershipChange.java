@@ -1,5 +1,9 @@
 package io.zookit.zab;
 
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.ServerLine;
+import java.util.stream.Stream;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
 import java.util.ArrayList;
@@ -30,9 +34,6 @@ public record MembershipChange(
         @Nullable String leaving,
         @Nullable String members,
         long fromVersion) {
-    /** Wildcard and loopback hosts, which denote a different endpoint on every machine. */
-    private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "[::]", "127.0.0.1", "[::1]", "localhost");
-
     /** The result of validating a change. */
     public sealed interface Outcome {
         /**
@@ -112,12 +113,12 @@ public record MembershipChange(
             throw new MembershipFormatException(
                     "an ensemble with groups cannot be changed incrementally; specify the complete membership");
         }
-        SortedMap<Long, Member> members = new TreeMap<>(now.members());
+        SortedMap<Long, ServerLine> members = new TreeMap<>(now.members());
         for (String id : parts(leaving)) {
-            members.remove(MembershipText.number(id, 10, id));
+            members.remove(MembershipText.parseId(id));
         }
         for (String line : parts(joining)) {
-            Member member = MembershipText.member(line);
+            ServerLine member = ServerLine.parse(line);
             if (member.client().isEmpty() && member.secureClient().isEmpty()) {
                 throw new MembershipFormatException("\"" + line
                         + "\" names no client port; a joining server needs a quorum, an election and a client port");
@@ -142,7 +143,7 @@ public record MembershipChange(
     /** Rejects duplicate addresses. Wildcard and loopback client addresses are exempt. */
     private static void checkEndpoints(Membership membership) {
         Map<String, Long> owners = new HashMap<>();
-        for (Member member : membership.members().values()) {
+        for (ServerLine member : membership.members().values()) {
             for (String endpoint : endpoints(member)) {
                 Long owner = owners.putIfAbsent(endpoint, member.id());
                 if (owner != null) {
@@ -153,17 +154,14 @@ public record MembershipChange(
         }
     }
 
-    private static List<String> endpoints(Member member) {
+    private static List<String> endpoints(ServerLine member) {
         List<String> endpoints = new ArrayList<>();
-        for (Member.Address address : member.addresses()) {
+        for (ServerLine.Address address : member.addresses()) {
             endpoints.add(address.host() + ":" + address.quorumPort());
             endpoints.add(address.host() + ":" + address.electionPort());
         }
-        for (String client : List.of(member.client(), member.secureClient())) {
-            if (!client.isEmpty() && !EVERYWHERE.contains(client.substring(0, client.lastIndexOf(':')))) {
-                endpoints.add(client);
-            }
-        }
+Stream.concat(member.clientBinding().stream(), member.secureClientBinding().stream())
+.filter(client -> !client.isWildcard() && !client.isLoopback()).forEach(client -> endpoints.add(client.toString()));
         return endpoints;
     }
 

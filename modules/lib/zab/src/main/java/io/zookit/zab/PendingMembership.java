@@ -1,5 +1,6 @@
 package io.zookit.zab;
 
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.Zxid;
 import org.jspecify.annotations.Nullable;
 

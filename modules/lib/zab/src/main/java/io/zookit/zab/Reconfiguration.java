@@ -1,5 +1,6 @@
 package io.zookit.zab;
 
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.wire.JuteReader;

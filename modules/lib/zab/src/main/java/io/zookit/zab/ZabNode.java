@@ -1,5 +1,6 @@
 package io.zookit.zab;
 
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.Check;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;

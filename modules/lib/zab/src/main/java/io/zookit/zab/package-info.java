@@ -16,4 +16,5 @@
 @NullMarked
 package io.zookit.zab;
 
+import io.zookit.wire.Quorum;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,8 @@
 package io.zookit.zab;
 
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.Quorum;
+import io.zookit.wire.ServerLine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,7 +27,7 @@ class MembershipTest {
         assertTrue(membership.isObserver(10));
         assertFalse(membership.isObserver(11));
         assertEquals(
-                new Member.Address("2001:db8::1", 2888, 3888),
+                new ServerLine.Address("2001:db8::1", 2888, 3888),
                 membership.member(2).addresses().get(0));
     }
 

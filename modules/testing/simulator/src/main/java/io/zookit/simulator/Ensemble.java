@@ -2,7 +2,7 @@ package io.zookit.simulator;
 
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.world.RandomStream;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import io.zookit.zab.ZabSettings;
 import java.util.List;
@@ -48,10 +48,10 @@ final class Ensemble {
      * @param voters whether each server is a voter, by id
      */
     static Membership membership(SortedMap<Long, Boolean> voters) {
-        SortedMap<Long, Member> members = new TreeMap<>();
+        SortedMap<Long, ServerLine> members = new TreeMap<>();
         voters.forEach((id, votes) -> {
-            Member.Address address = new Member.Address(SimulatedHosts.name(id), QUORUM_PORT, ELECTION_PORT);
-            members.put(id, new Member(id, List.of(address), votes, ""));
+            ServerLine.Address address = new ServerLine.Address(SimulatedHosts.name(id), QUORUM_PORT, ELECTION_PORT);
+            members.put(id, new ServerLine(id, List.of(address), votes, ""));
         });
         return new Membership(0, members, new TreeMap<>(), new TreeMap<>());
     }

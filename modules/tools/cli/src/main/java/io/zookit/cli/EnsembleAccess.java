@@ -9,7 +9,7 @@ import io.zookit.client.SecureSockets;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
-import io.zookit.status.Endpoint;
+import io.zookit.wire.Endpoint;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MembershipLookup;
 import io.zookit.status.SocketNetwork;

@@ -5,7 +5,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ReloadReport;
-import io.zookit.status.Endpoint;
+import io.zookit.wire.Endpoint;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
 import java.time.Duration;

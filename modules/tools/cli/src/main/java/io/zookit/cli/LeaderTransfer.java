@@ -3,7 +3,7 @@ package io.zookit.cli;
 import static io.zookit.cli.EnsembleAccess.refusal;
 
 import io.zookit.client.Client;
-import io.zookit.status.Endpoint;
+import io.zookit.wire.Endpoint;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;

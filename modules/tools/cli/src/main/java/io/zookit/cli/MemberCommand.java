@@ -1,7 +1,8 @@
 package io.zookit.cli;
 
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.status.EnsembleConfig;
-import io.zookit.status.ServerLine;
+import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -89,15 +90,23 @@ final class MemberCommand {
         @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
         private boolean replace;
 
+        private ServerLine parse(String text) {
+            ServerLine line;
+            try {
+                line = ServerLine.parse(text.startsWith("server.") ? text : "server." + text);
+            } catch (MembershipFormatException malformed) {
+                throw invalid("Invalid server line " + malformed.getMessage());
+            }
+            if (text.contains(",") || line.clientAddress().or(line::secureClientAddress).isEmpty()) {
+                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM + "', in quotes because of the semicolon");
+            }
+            return line;
+        }
+
         @Override
         public Integer call() throws InterruptedException {
             String text = arguments.get(arguments.size() - 1);
-            ServerLine line = ServerLine.parse(text)
-                    .filter(parsed -> parsed.clientAddress()
-                            .or(parsed::secureClientAddress)
-                            .isPresent())
-                    .orElseThrow(() -> invalid("Invalid server line \"" + text + "\": expected '" + FORM
-                            + "', in quotes because of the semicolon"));
+ServerLine line = parse(text.strip());
             editor(arguments).add(line, grouping(line.id()), replace);
             return Main.EXIT_NORMAL;
         }

@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,22 +13,22 @@ import java.util.stream.Collectors;
  * The status of all members at one point in time. A member that did not report its status is treated as not serving.
  */
 final class Ensemble {
-    private final List<MemberAddress> addresses;
-    private final Map<MemberAddress, MemberStatus> reports;
+    private final List<Endpoint> addresses;
+    private final Map<Endpoint, MemberStatus> reports;
 
-    private Ensemble(List<MemberAddress> addresses, Map<MemberAddress, MemberStatus> reports) {
+    private Ensemble(List<Endpoint> addresses, Map<Endpoint, MemberStatus> reports) {
         this.addresses = addresses;
         this.reports = reports;
     }
 
     /** Queries each member once. */
-    static Ensemble query(List<MemberAddress> addresses, Function<MemberAddress, Optional<MemberStatus>> statusQuery) {
-        Map<MemberAddress, MemberStatus> reports = new LinkedHashMap<>();
+    static Ensemble query(List<Endpoint> addresses, Function<Endpoint, Optional<MemberStatus>> statusQuery) {
+        Map<Endpoint, MemberStatus> reports = new LinkedHashMap<>();
         addresses.forEach(address -> statusQuery.apply(address).ifPresent(report -> reports.put(address, report)));
         return new Ensemble(addresses, reports);
     }
 
-    Optional<MemberStatus> report(MemberAddress address) {
+    Optional<MemberStatus> report(Endpoint address) {
         return Optional.ofNullable(reports.get(address));
     }
 
@@ -45,7 +46,7 @@ final class Ensemble {
     }
 
     /** Returns whether a member has reached a zxid. */
-    boolean has(MemberAddress address, long zxid) {
+    boolean has(Endpoint address, long zxid) {
         return report(address)
                 .filter(report -> Long.compareUnsigned(report.zxid(), zxid) >= 0)
                 .isPresent();
@@ -53,7 +54,7 @@ final class Ensemble {
 
     /** Returns why no member may be stopped now, or empty if one may. */
     Optional<String> reasonToWait() {
-        for (MemberAddress address : addresses) {
+        for (Endpoint address : addresses) {
             MemberStatus report = reports.get(address);
             if (report == null) {
                 return Optional.of(address + " is not serving");
@@ -87,7 +88,7 @@ final class Ensemble {
      * Returns the members that are not of the given kind: observers, then followers, then the leader, so that the
      * leader changes only once.
      */
-    List<MemberAddress> toBecome(ServerKind kind) {
+    List<Endpoint> toBecome(ServerKind kind) {
         return reports.entrySet().stream()
                 .filter(entry -> entry.getValue().kind() != kind)
                 .sorted(Comparator.comparingInt(entry -> rank(entry.getValue())))

@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,16 +15,16 @@ interface Environment {
     int NO_VERDICT = -1;
 
     /** Queries a member's status. Returns empty if it is not serving. */
-    Optional<MemberStatus> status(MemberAddress address);
+    Optional<MemberStatus> status(Endpoint address);
 
     /** Returns whether a member has rejected the status query because {@code srvr} is not whitelisted. */
-    boolean mayNotAnswer(MemberAddress address);
+    boolean mayNotAnswer(Endpoint address);
 
     /** Reads the membership from a member. Returns empty if that fails. */
-    Optional<Membership> members(MemberAddress address);
+    Optional<MemberIdentity> members(Endpoint address);
 
     /** Runs the operator's command that checks, stops or starts a server at an address, and returns its exit code. */
-    int run(Action action, ServerKind kind, MemberAddress address);
+    int run(Action action, ServerKind kind, Endpoint address);
 
     /** Prints a message for the operator. */
     void print(String text);

@@ -1,5 +1,8 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
+import io.zookit.status.ProbeException;
+import io.zookit.status.SocketNetwork;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
@@ -28,7 +31,6 @@ import java.util.concurrent.TimeoutException;
  */
 final class LiveEnvironment implements Environment {
     private static final int ANSWER_MILLIS = 5_000;
-    private static final int ANSWER_BYTES_MAX = 1 << 16;
     private static final long PAUSE_MILLIS = 250;
     /** Part of the response to a four-letter command that is not whitelisted. */
     private static final String REFUSED = "not in the whitelist";
@@ -43,9 +45,9 @@ final class LiveEnvironment implements Environment {
     private final PrintStream output;
     private final Optional<BufferedReader> answers;
     /** The members that have rejected {@code srvr}. Each is reported once. */
-    private final Set<MemberAddress> refusing = new HashSet<>();
+    private final Set<Endpoint> refusing = new HashSet<>();
     /** The members whose membership could not be read. Each is reported once. */
-    private final Set<MemberAddress> reticent = new HashSet<>();
+    private final Set<Endpoint> reticent = new HashSet<>();
 
     /**
      * @param commands the shell command for each purpose; {@code ZK_HOST} and {@code ZK_PORT} identify the member
@@ -61,37 +63,33 @@ final class LiveEnvironment implements Environment {
     }
 
     @Override
-    public Optional<MemberStatus> status(MemberAddress address) {
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout(ANSWER_MILLIS);
-            socket.connect(new InetSocketAddress(address.host(), address.port()), ANSWER_MILLIS);
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            String answer = new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
+    public Optional<MemberStatus> status(Endpoint address) {
+try {
+String answer = new SocketNetwork(null, ANSWER_MILLIS).request(address, "srvr");
             if (answer.contains(REFUSED) && refusing.add(address)) {
                 print("note: " + address
                         + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
             return MemberStatus.parse(answer);
-        } catch (IOException doesNotServe) {
+        } catch (ProbeException doesNotServe) {
             return Optional.empty();
         }
     }
 
     @Override
-    public boolean mayNotAnswer(MemberAddress address) {
+    public boolean mayNotAnswer(Endpoint address) {
         return refusing.contains(address);
     }
 
     @Override
-    public Optional<Membership> members(MemberAddress address) {
+    public Optional<MemberIdentity> members(Endpoint address) {
         ClientOptions options =
                 ClientOptions.of(address.toString()).withSessionTimeout(Duration.ofMillis(2L * ANSWER_MILLIS));
         try (Client client = Client.connect(options)) {
             Data configuration = client.get(CONFIGURATION, null).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
             byte[] bytes = configuration.bytes();
-            return Optional.of(
-                    Membership.of(client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8)));
+            return MemberIdentity.of(client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8));
         } catch (ExecutionException | TimeoutException refused) {
             if (reticent.add(address)) {
                 print("note: " + address + " does not let clients read the membership (" + CONFIGURATION
@@ -105,7 +103,7 @@ final class LiveEnvironment implements Environment {
     }
 
     @Override
-    public int run(Action action, ServerKind kind, MemberAddress address) {
+    public int run(Action action, ServerKind kind, Endpoint address) {
         String command = commands.get(new Purpose(action, kind));
         if (command == null) {
             throw new IllegalStateException("no command is configured to " + action + " " + kind);
@@ -116,7 +114,7 @@ final class LiveEnvironment implements Environment {
     }
 
     /** Runs a generated check, and returns its exit code if that is conclusive. */
-    private int runDerivedCheck(String command, MemberAddress address) {
+    private int runDerivedCheck(String command, Endpoint address) {
         try {
             Path file = Files.createTempFile("zookit-check-", ".txt");
             try {
@@ -132,7 +130,7 @@ final class LiveEnvironment implements Environment {
         }
     }
 
-    private int run(String command, MemberAddress address, Redirect standardOutput) {
+    private int run(String command, Endpoint address, Redirect standardOutput) {
         // Do not pass the terminal's input to the command, because ssh would consume the operator's responses.
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(Redirect.from(new java.io.File("/dev/null")))

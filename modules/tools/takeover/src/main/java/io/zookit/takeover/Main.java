@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.takeover.LiveEnvironment.Purpose;
 import java.io.BufferedReader;
@@ -58,9 +59,9 @@ public final class Main {
     }
 
     private static int run(ParseResult parsed, PrintStream output, BufferedReader input) {
-        List<MemberAddress> addresses = new ArrayList<>();
+        List<Endpoint> addresses = new ArrayList<>();
         for (String member : parsed.matchedPositionalValue(0, "").split(",", -1)) {
-            addresses.add(MemberAddress.parse(member.strip()));
+            addresses.add(Endpoint.of(member.strip()));
         }
         Map<Purpose, String> commands = new HashMap<>();
         COMMANDS.forEach((option, purpose) -> {

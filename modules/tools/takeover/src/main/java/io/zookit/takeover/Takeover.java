@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
 import io.zookit.takeover.Environment.Action;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ final class Takeover {
     private static final String APACHE = "apache";
     private static final String BY_GROUPS = ", according to the groups and weights in /zookeeper/config";
 
-    private final List<MemberAddress> addresses;
+    private final List<Endpoint> addresses;
     private final Environment environment;
     private final long timeoutMillis;
 
@@ -42,7 +43,7 @@ final class Takeover {
      * @param addresses the addresses of all members, including observers
      * @param timeoutMillis how long a member may take to stop, start or catch up
      */
-    Takeover(List<MemberAddress> addresses, Environment environment, long timeoutMillis) {
+    Takeover(List<Endpoint> addresses, Environment environment, long timeoutMillis) {
         this.addresses = addresses;
         this.environment = environment;
         this.timeoutMillis = timeoutMillis;
@@ -60,12 +61,12 @@ final class Takeover {
     boolean plan(ServerKind target) {
         Ensemble now = queryEnsemble();
         environment.print("The ensemble:\n" + now.table());
-        Map<MemberAddress, Optional<Membership>> memberships = new LinkedHashMap<>();
-        for (MemberAddress address : addresses) {
+        Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
+        for (Endpoint address : addresses) {
             memberships.put(address, now.report(address).isPresent() ? environment.members(address) : Optional.empty());
         }
         // An unlisted member would be left out of both the quorum calculation and the migration.
-        Optional<String> reason = Membership.flaw(memberships)
+        Optional<String> reason = MemberIdentity.flaw(memberships)
                 .or(now::reasonToWait)
                 .or(() -> now.toBecome(target).stream()
                         .flatMap(address ->
@@ -75,13 +76,13 @@ final class Takeover {
             environment.print("Cannot migrate now: " + reason.get() + ".");
             return false;
         }
-        List<MemberAddress> next = now.toBecome(target);
+        List<Endpoint> next = now.toBecome(target);
         if (next.isEmpty()) {
             environment.print("All members run " + target + ".");
             return true;
         }
         environment.print("Members to migrate to " + target + ", in order: "
-                + String.join(", ", next.stream().map(MemberAddress::toString).toList()) + ".\n"
+                + String.join(", ", next.stream().map(Endpoint::toString).toList()) + ".\n"
                 + (memberships.values().stream().anyMatch(Takeover::hasGroups)
                         ? "During each step the others have a quorum" + BY_GROUPS + "."
                         : "The quorum is " + now.quorum() + " of " + now.voters() + " voters, and " + (now.voters() - 1)
@@ -97,7 +98,7 @@ final class Takeover {
      */
     boolean checkConfigurations(Action check) {
         List<String> failed = new ArrayList<>();
-        for (MemberAddress address : queryEnsemble().toBecome(ServerKind.ZOOKIT)) {
+        for (Endpoint address : queryEnsemble().toBecome(ServerKind.ZOOKIT)) {
             environment.print("Checking the configuration of " + address + ".");
             int code = environment.run(check, ServerKind.ZOOKIT, address);
             if (check == Action.DERIVED_CHECK && code == Environment.NO_VERDICT) {
@@ -115,15 +116,15 @@ final class Takeover {
         return failed.isEmpty();
     }
 
-    private static boolean hasGroups(Optional<Membership> membership) {
-        return membership.filter(members -> members.quorum().areGroupsGiven()).isPresent();
+    private static boolean hasGroups(Optional<MemberIdentity> membership) {
+        return membership.filter(members -> !members.config().groups().isEmpty()).isPresent();
     }
 
     /**
      * Returns why the membership does not allow a member to be stopped even if all others are serving, or empty if no
      * such reason is known.
      */
-    private static Optional<String> reasonToKeep(MemberAddress address, Optional<Membership> membership) {
+    private static Optional<String> reasonToKeep(Endpoint address, Optional<MemberIdentity> membership) {
         return membership
                 .filter(members -> !members.canSpareSelf())
                 .map(members -> "without " + address + " the others have no quorum" + BY_GROUPS
@@ -138,7 +139,7 @@ final class Takeover {
      */
     boolean startMissing() {
         boolean started = false;
-        for (MemberAddress address : addresses) {
+        for (Endpoint address : addresses) {
             if (environment.status(address).isPresent() || environment.mayNotAnswer(address)) {
                 continue;
             }
@@ -163,10 +164,10 @@ final class Takeover {
      */
     boolean run(ServerKind target) {
         while (true) {
-            MemberAddress next = null;
+            Endpoint next = null;
             try {
                 Ensemble now = awaitAll();
-                List<MemberAddress> left = now.toBecome(target);
+                List<Endpoint> left = now.toBecome(target);
                 if (left.isEmpty()) {
                     environment.print("All members run " + target + ".");
                     return true;
@@ -210,8 +211,8 @@ final class Takeover {
         return "back: migrate all members to " + target.other() + " again";
     }
 
-    private void exchange(MemberAddress address, ServerKind target, Ensemble before) throws StepException {
-        Optional<Membership> membership = environment.members(address);
+    private void exchange(Endpoint address, ServerKind target, Ensemble before) throws StepException {
+        Optional<MemberIdentity> membership = environment.members(address);
         Optional<String> reason = reasonToKeep(address, membership);
         if (reason.isPresent()) {
             throw new StepException(reason.get());
@@ -254,7 +255,7 @@ final class Takeover {
         }
     }
 
-    private void command(Action action, ServerKind kind, MemberAddress address) throws StepException {
+    private void command(Action action, ServerKind kind, Endpoint address) throws StepException {
         int code = environment.run(action, kind, address);
         if (code != 0) {
             throw new StepException("the command to " + (action == Action.STOP ? "stop" : "start") + " " + kind + " at "
@@ -287,7 +288,7 @@ final class Takeover {
     }
 
     /** Starts a server of the given kind again, unless one is still serving. */
-    private boolean restore(MemberAddress address, ServerKind kind) {
+    private boolean restore(Endpoint address, ServerKind kind) {
         Optional<MemberStatus> now = environment.status(address);
         if (now.filter(report -> report.kind() == kind).isPresent()) {
             return true;

@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,47 +13,47 @@ import java.util.Set;
 final class FakeEnvironment implements Environment {
     private static final long PAUSE_MILLIS = 100;
 
-    private final Map<MemberAddress, ServerKind> running = new LinkedHashMap<>();
-    private final Set<MemberAddress> observers = new HashSet<>();
+    private final Map<Endpoint, ServerKind> running = new LinkedHashMap<>();
+    private final Set<Endpoint> observers = new HashSet<>();
     private final List<String> answers = new ArrayList<>();
     /** What was done, and what was said. */
     final List<String> done = new ArrayList<>();
 
     final List<String> printed = new ArrayList<>();
     /** Members where a server of ours does not start. */
-    final Set<MemberAddress> broken = new HashSet<>();
+    final Set<Endpoint> broken = new HashSet<>();
     /** Members where a server of Apache's does not start again. */
-    final Set<MemberAddress> stranded = new HashSet<>();
+    final Set<Endpoint> stranded = new HashSet<>();
     /** Members where a server of ours starts with an error, and does not stop. */
-    final Set<MemberAddress> stubborn = new HashSet<>();
+    final Set<Endpoint> stubborn = new HashSet<>();
     /** Members that the ensemble has beside those that run. */
-    final List<MemberAddress> others = new ArrayList<>();
+    final List<Endpoint> others = new ArrayList<>();
     /** Places that do not tell who the members are. */
-    final Set<MemberAddress> silent = new HashSet<>();
+    final Set<Endpoint> silent = new HashSet<>();
     /** Members that serve, and may not say so. */
-    final Set<MemberAddress> refusing = new HashSet<>();
+    final Set<Endpoint> refusing = new HashSet<>();
     /** Lines of the configuration for groups and weights. */
     String groups = "";
     /** The clients that stay away once a member was stopped. */
     int leaving;
 
     private int clients = 20;
-    private MemberAddress leader = new MemberAddress("none", 1);
+    private Endpoint leader = new Endpoint("none", 1);
     private long now;
 
     FakeEnvironment(ServerKind kind, String... addresses) {
         for (String address : addresses) {
-            running.put(MemberAddress.parse(address), kind);
+            running.put(Endpoint.of(address), kind);
         }
         elect();
     }
 
-    List<MemberAddress> addresses() {
+    List<Endpoint> addresses() {
         return List.copyOf(running.keySet());
     }
 
     FakeEnvironment observer(String address) {
-        observers.add(MemberAddress.parse(address));
+        observers.add(Endpoint.of(address));
         elect();
         return this;
     }
@@ -73,37 +74,36 @@ final class FakeEnvironment implements Environment {
     }
 
     @Override
-    public Optional<MemberStatus> status(MemberAddress address) {
+    public Optional<MemberStatus> status(Endpoint address) {
         return Optional.ofNullable(refusing.contains(address) ? null : running.get(address))
                 .map(kind ->
                         new MemberStatus(kind, "3.9.5", mode(address), 0x100000007L, clients / running.size() + 1));
     }
 
     @Override
-    public Optional<Membership> members(MemberAddress address) {
-        List<MemberAddress> all = new ArrayList<>(running.keySet());
+    public Optional<MemberIdentity> members(Endpoint address) {
+        List<Endpoint> all = new ArrayList<>(running.keySet());
         all.addAll(others);
         StringBuilder configuration = new StringBuilder();
-        for (MemberAddress each : all) {
+        for (Endpoint each : all) {
             configuration.append("server.%d=%s:2888:3888:participant%n".formatted(all.indexOf(each) + 1, each.host()));
         }
         return silent.contains(address)
                 ? Optional.empty()
-                : Optional.of(
-                        Membership.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0"));
+                : MemberIdentity.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0");
     }
 
     @Override
-    public boolean mayNotAnswer(MemberAddress address) {
+    public boolean mayNotAnswer(Endpoint address) {
         return refusing.contains(address);
     }
 
-    private String mode(MemberAddress address) {
+    private String mode(Endpoint address) {
         return observers.contains(address) ? "observer" : address.equals(leader) ? "leader" : "follower";
     }
 
     @Override
-    public int run(Action action, ServerKind kind, MemberAddress address) {
+    public int run(Action action, ServerKind kind, Endpoint address) {
         done.add(action + " " + kind + " " + address.host());
         if (action == Action.DERIVED_CHECK) {
             return broken.contains(address) ? 2 : NO_VERDICT;

@@ -41,16 +41,4 @@ class MemberStatusTest {
         assertEquals(Optional.empty(), MemberStatus.parse(answer));
     }
 
-    @ParameterizedTest
-    @CsvSource({"zk1, zk1, 2181", "zk1:3181, zk1, 3181", "[::1]:3181, ::1, 3181", "[fe80::1], fe80::1, 2181"})
-    void addressesAreParsedLikeAConnectString(String text, String host, int port) {
-        assertEquals(new MemberAddress(host, port), MemberAddress.parse(text));
-        assertEquals(new MemberAddress(host, port), MemberAddress.parse(new MemberAddress(host, port).toString()));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", ":2181", "zk1:", "zk1:0", "zk1:99999", "zk1:x", "::1", "[::1", "[]:1", "[::1]x"})
-    void invalidAddressIsRejected(String text) {
-        assertThrows(IllegalArgumentException.class, () -> MemberAddress.parse(text));
-    }
 }

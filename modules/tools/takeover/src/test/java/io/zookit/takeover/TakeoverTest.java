@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.wire.Endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,7 +40,7 @@ class TakeoverTest {
     void everyConfigurationIsCheckedAndEveryFailureIsNamed() {
         assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
         assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), environment.done);
-        environment.broken.addAll(List.of(MemberAddress.parse("a"), MemberAddress.parse("b")));
+        environment.broken.addAll(List.of(Endpoint.of("a"), Endpoint.of("b")));
         assertFalse(takeover.checkConfigurations(Environment.Action.CHECK));
         assertTrue(printed().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), printed());
     }
@@ -48,7 +49,7 @@ class TakeoverTest {
     void aDerivedCheckStopsTheMigrationOnlyIfItCouldRun() {
         assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
         assertTrue(printed().contains("the configuration of a:2181 was not checked"), printed());
-        environment.broken.add(MemberAddress.parse("b"));
+        environment.broken.add(Endpoint.of("b"));
         assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
         assertTrue(printed().contains("failed for b:2181 (exit code 2)."), printed());
     }
@@ -62,7 +63,7 @@ class TakeoverTest {
 
     @Test
     void nothingIsStoppedWhileAMemberIsMissing() {
-        List<MemberAddress> addresses = environment.addresses();
+        List<Endpoint> addresses = environment.addresses();
         environment.run(Environment.Action.STOP, ServerKind.APACHE, addresses.get(2));
         environment.done.clear();
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
@@ -100,7 +101,7 @@ class TakeoverTest {
     /** Reason: the command was ended after it had stopped this member. */
     @Test
     void aMemberThatIsDownIsStartedOnRequest() {
-        MemberAddress down = MemberAddress.parse("c");
+        Endpoint down = Endpoint.of("c");
         environment.run(Environment.Action.STOP, ServerKind.APACHE, down);
         environment.done.clear();
         assertFalse(takeover.startMissing());
@@ -115,7 +116,7 @@ class TakeoverTest {
     /** Reason: to start another server there, this one would be stopped. */
     @Test
     void aMemberThatMayNotAnswerIsNotTakenForOneThatIsDown() {
-        environment.refusing.add(MemberAddress.parse("c"));
+        environment.refusing.add(Endpoint.of("c"));
         environment.answering("zookit");
         assertFalse(takeover.startMissing());
         assertEquals(List.of(), environment.done);
@@ -123,7 +124,7 @@ class TakeoverTest {
 
     @Test
     void unlistedMemberIsReported() {
-        environment.others.add(MemberAddress.parse("d"));
+        environment.others.add(Endpoint.of("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("Add the client address of server.4=d:2888:3888:participant."), printed());
         assertFalse(new Takeover(environment.addresses().subList(0, 2), environment, TIMEOUT_MILLIS)
@@ -133,22 +134,22 @@ class TakeoverTest {
 
     @Test
     void unidentifiedMemberMayBeTheMissingOne() {
-        environment.silent.add(MemberAddress.parse("b"));
+        environment.silent.add(Endpoint.of("b"));
         assertTrue(takeover.plan(ServerKind.ZOOKIT), this::printed);
-        environment.others.add(MemberAddress.parse("d"));
+        environment.others.add(Endpoint.of("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("server.2=b:2888:3888:participant and of server.4=d"), printed());
     }
 
     @Test
     void twoNamesOfOneMemberAreNotTwoMembers() {
-        Membership one = Membership.of(1L << 56 | 5, "server.1=a:1:2\nserver.2=b:1:2\n");
-        Map<MemberAddress, Optional<Membership>> memberships = new LinkedHashMap<>();
-        memberships.put(MemberAddress.parse("a"), Optional.of(one));
-        memberships.put(MemberAddress.parse("a.example.org"), Optional.of(one));
+        MemberIdentity one = MemberIdentity.of(1L << 56 | 5, "server.1=a:1:2\nserver.2=b:1:2\n").orElseThrow();
+        Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
+        memberships.put(Endpoint.of("a"), Optional.of(one));
+        memberships.put(Endpoint.of("a.example.org"), Optional.of(one));
         assertEquals(
                 Optional.of("a:2181 and a.example.org:2181 are the same member, server.1: list it only once"),
-                Membership.flaw(memberships));
+                MemberIdentity.flaw(memberships));
     }
 
     @Test
@@ -160,20 +161,20 @@ class TakeoverTest {
 
     @Test
     void aMemberThatDoesNotStartGetsItsServerBack() {
-        environment.broken.add(MemberAddress.parse("c"));
+        environment.broken.add(Endpoint.of("c"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals("START Apache ZooKeeper c", environment.done.get(environment.done.size() - 1));
         assertEquals(
                 ServerKind.ZOOKIT,
-                environment.status(MemberAddress.parse("b")).orElseThrow().kind());
+                environment.status(Endpoint.of("b")).orElseThrow().kind());
         assertEquals(
                 ServerKind.APACHE,
-                environment.status(MemberAddress.parse("c")).orElseThrow().kind());
+                environment.status(Endpoint.of("c")).orElseThrow().kind());
     }
 
     @Test
     void rollbackIncludesAllMembers() {
-        environment.broken.add(MemberAddress.parse("c"));
+        environment.broken.add(Endpoint.of("c"));
         environment.answering("again", "back");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         environment
@@ -186,21 +187,21 @@ class TakeoverTest {
 
     @Test
     void failedRollbackIsReportedAsAFailure() {
-        environment.broken.add(MemberAddress.parse("c"));
-        environment.stranded.add(MemberAddress.parse("b"));
+        environment.broken.add(Endpoint.of("c"));
+        environment.stranded.add(Endpoint.of("b"));
         environment.answering("back", "end");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals(
                 ServerKind.ZOOKIT,
-                environment.status(MemberAddress.parse("b")).orElseThrow().kind());
+                environment.status(Endpoint.of("b")).orElseThrow().kind());
         assertEquals(
                 ServerKind.APACHE,
-                environment.status(MemberAddress.parse("c")).orElseThrow().kind());
+                environment.status(Endpoint.of("c")).orElseThrow().kind());
     }
 
     @Test
     void noServerIsStartedBesideOneThatDoesNotStop() {
-        environment.stubborn.add(MemberAddress.parse("b"));
+        environment.stubborn.add(Endpoint.of("b"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals(List.of("STOP Apache ZooKeeper b", "START Zookit b", "STOP Zookit b"), environment.done);
         assertTrue(printed().contains("b:2181 needs manual recovery"), printed());

@@ -8,7 +8,7 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.WireFormatException;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -177,9 +177,9 @@ final class ElectionLinks {
 
     private byte[] greeting() {
         List<String> addresses = new ArrayList<>();
-        Member self = peerAddresses.self();
+        ServerLine self = peerAddresses.self();
         if (self != null) {
-            for (Member.Address address : self.addresses()) {
+            for (ServerLine.Address address : self.addresses()) {
                 String host = address.host().indexOf(':') >= 0 ? "[" + address.host() + "]" : address.host();
                 addresses.add(host + ":" + address.electionPort());
             }

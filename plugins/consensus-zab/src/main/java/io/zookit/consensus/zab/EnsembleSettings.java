@@ -4,9 +4,9 @@ import io.zookit.ensemble.MemberSettings;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipFormatException;
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.zab.ObserverLimits;
 import io.zookit.zab.ZabSettings;
 import java.io.IOException;
@@ -205,7 +205,7 @@ record EnsembleSettings(
         Settings settings = context.settings();
         Membership membership = membership(settings);
         long serverId = serverId(context);
-        Member self = membership.member(serverId);
+        ServerLine self = membership.member(serverId);
         if (self == null) {
             throw settings.invalid(
                     MEMBERS.name(),
@@ -302,7 +302,7 @@ record EnsembleSettings(
         }
     }
 
-    private static void warnAboutPeerType(Settings settings, Member self) {
+    private static void warnAboutPeerType(Settings settings, ServerLine self) {
         String written = settings.text(PEER_TYPE.name()).orElse("").strip().toLowerCase(Locale.ROOT);
         if (!written.isEmpty() && written.equals("observer") == self.voter()) {
             LOG.warn(

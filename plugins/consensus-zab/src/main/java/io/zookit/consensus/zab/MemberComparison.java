@@ -1,8 +1,8 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipFormatException;
+import io.zookit.wire.MembershipFormatException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -72,12 +72,12 @@ final class MemberComparison {
         return differences;
     }
 
-    private static String shown(@Nullable Member member) {
+    private static String shown(@Nullable ServerLine member) {
         if (member == null) {
             return "missing";
         }
         List<String> addresses = new ArrayList<>();
-        for (Member.Address address : member.addresses()) {
+        for (ServerLine.Address address : member.addresses()) {
             addresses.add(address.host() + ":" + address.quorumPort() + ":" + address.electionPort());
         }
         return String.join("|", addresses) + (member.voter() ? "" : ":observer");

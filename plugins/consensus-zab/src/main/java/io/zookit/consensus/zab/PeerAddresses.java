@@ -2,7 +2,7 @@ package io.zookit.consensus.zab;
 
 import io.zookit.consensus.zab.Sockets.Target;
 import io.zookit.ensemble.LatestMembershipStatus;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import io.zookit.zab.MembershipStatus;
 import java.util.ArrayList;
@@ -28,12 +28,12 @@ final class PeerAddresses {
 
     /** Returns a server's election addresses, the preferred one first; empty for an unknown server. */
     List<Target> election(long serverId) {
-        return targets(serverId, Member.Address::electionPort);
+        return targets(serverId, ServerLine.Address::electionPort);
     }
 
     /** Returns a server's quorum addresses. */
     List<Target> quorum(long serverId) {
-        return targets(serverId, Member.Address::quorumPort);
+        return targets(serverId, ServerLine.Address::quorumPort);
     }
 
     /** Returns the addresses at which a server serves observers. All members must use the same port. */
@@ -45,7 +45,7 @@ final class PeerAddresses {
      * Returns a server's addresses in the active membership, followed by those in the proposed membership. During a
      * reconfiguration the server may be listening on either.
      */
-    private List<Target> targets(long serverId, ToIntFunction<Member.Address> port) {
+    private List<Target> targets(long serverId, ToIntFunction<ServerLine.Address> port) {
         MembershipStatus now = standing.now();
         Membership proposed = now.proposed();
         Set<Target> targets = new LinkedHashSet<>();
@@ -54,9 +54,9 @@ final class PeerAddresses {
         return new ArrayList<>(targets);
     }
 
-    private static void add(Set<Target> targets, @Nullable Member member, ToIntFunction<Member.Address> port) {
+    private static void add(Set<Target> targets, @Nullable ServerLine member, ToIntFunction<ServerLine.Address> port) {
         if (member != null) {
-            for (Member.Address address : member.addresses()) {
+            for (ServerLine.Address address : member.addresses()) {
                 targets.add(new Target(address.host(), port.applyAsInt(address)));
             }
         }
@@ -96,17 +96,17 @@ final class PeerAddresses {
 
     /** Returns this server's entry in the active membership, or in its configuration if it is not a member. */
     @Nullable
-    Member self() {
-        Member self = standing.now().membership().member(settings.serverId());
+    ServerLine self() {
+        ServerLine self = standing.now().membership().member(settings.serverId());
         return self != null ? self : settings.membership().member(settings.serverId());
     }
 
     /** Returns the addresses on which this server listens for one kind of port. An empty host means all addresses. */
-    Set<Target> listening(ToIntFunction<Member.Address> port) {
+    Set<Target> listening(ToIntFunction<ServerLine.Address> port) {
         Set<Target> targets = new LinkedHashSet<>();
-        Member self = self();
+        ServerLine self = self();
         if (self != null) {
-            for (Member.Address address : self.addresses()) {
+            for (ServerLine.Address address : self.addresses()) {
                 targets.add(
                         new Target(settings.listenOnAllAddresses() ? "" : address.host(), port.applyAsInt(address)));
             }

@@ -3,7 +3,7 @@ package io.zookit.consensus.zab;
 import io.zookit.consensus.zab.Sockets.Target;
 import io.zookit.spi.PeerSockets;
 import io.zookit.tls.ConnectionFailures;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.LinkedHashMap;
@@ -76,7 +76,7 @@ final class PortListeners {
      * @param failed is called if a port cannot be opened
      */
     synchronized void listen(
-            String what, ToIntFunction<Member.Address> port, Consumer<Socket> accepted, Consumer<String> failed) {
+            String what, ToIntFunction<ServerLine.Address> port, Consumer<Socket> accepted, Consumer<String> failed) {
         Set<Target> wanted = peerAddresses.listening(port);
         open.entrySet().removeIf(each -> {
             boolean elsewhere = each.getKey().what().equals(what)

@@ -19,7 +19,7 @@ import io.zookit.spi.consensus.TransferResult;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import io.zookit.zab.ZabNode;
 import java.util.List;
@@ -99,8 +99,8 @@ final class ZabConsensus implements EnsembleConsensus {
     }
 
     private void listen(Consumer<String> failed) {
-        listeners.listen("election", Member.Address::electionPort, elections::accepted, failed);
-        listeners.listen("quorum", Member.Address::quorumPort, quorum::accepted, failed);
+        listeners.listen("election", ServerLine.Address::electionPort, elections::accepted, failed);
+        listeners.listen("quorum", ServerLine.Address::quorumPort, quorum::accepted, failed);
         if (settings.observerMasterPort() != 0) {
             // Failure to bind this port is not fatal. Members on one host may share the observerMasterPort setting, and
             // those that cannot bind the port must still vote.
@@ -299,8 +299,8 @@ final class ZabConsensus implements EnsembleConsensus {
     private final class MemberEvents implements MembershipListener {
         @Override
         public void changed(Membership before, Membership next) {
-            for (Member each : next.members().values()) {
-                Member same = before.member(each.id());
+            for (ServerLine each : next.members().values()) {
+                ServerLine same = before.member(each.id());
                 if (same != null && !same.addresses().equals(each.addresses())) {
                     loop.submit(() -> elections.moved(each.id()));
                 }
@@ -310,7 +310,7 @@ final class ZabConsensus implements EnsembleConsensus {
 
         @Override
         public void stored(Membership members) {
-            Member self = members.member(settings.serverId());
+            ServerLine self = members.member(settings.serverId());
             settings.file()
                     .map(MembershipFiles::new)
                     .ifPresent(files ->

@@ -1,5 +1,9 @@
 package io.zookit.monitoring.admin;
 
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
+import java.util.Collection;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -25,7 +29,7 @@ final class EnsembleCommands {
                 .put(
                         "leader_ip",
                         member(context, ensemble.leader())
-                                .map(leader -> String.join("|", hosts(leader.quorum())))
+                                .map(leader -> String.join("|", hosts(quorum(leader))))
                                 .orElse(""))
                 .answer();
     }
@@ -57,14 +61,14 @@ final class EnsembleCommands {
 
     static CommandAnswer voters(CommandContext context) {
         ResponseFields voters = new ResponseFields();
-        for (MemberLine member : MemberLine.all(context.facts().membership())) {
-            if (member.votes()) {
+        for (ServerLine member : members(context)) {
+            if (member.voter()) {
                 voters.put(
                         Long.toString(member.id()),
                         new ResponseFields()
-                                .put("server_addresses", texts(member.quorum()))
-                                .put("election_addresses", texts(member.election()))
-                                .put("client_address", member.clients())
+                                .put("server_addresses", texts(quorum(member)))
+                                .put("election_addresses", texts(election(member)))
+                                .put("client_address", member.client())
                                 .put("learner_type", "participant")
                                 .facts());
             }
@@ -75,17 +79,17 @@ final class EnsembleCommands {
     static CommandAnswer state(CommandContext context) {
         ServerFacts facts = context.facts();
         long id = Long.parseLong(context.machine().configuration().getOrDefault("serverId", "0"));
-        Optional<MemberLine> self = member(context, id);
+        Optional<ServerLine> self = member(context, id);
         if (self.isEmpty()) {
             return new ResponseFields().put("voting", false).put("zabstate", "").answer();
         }
         return new ResponseFields()
                 .put("myid", id)
                 .put("is_leader", facts.mode().equals("leader"))
-                .put("quorum_address", addresses(self.get().quorum()))
-                .put("election_address", addresses(self.get().election()))
+                .put("quorum_address", addresses(quorum(self.get())))
+                .put("election_address", addresses(election(self.get())))
                 .put("client_address", context.process().clientAddress())
-                .put("voting", self.get().votes())
+                .put("voting", self.get().voter())
                 .put("last_zxid", Zxid.text(facts.lastZxid()))
                 .put("zab_epoch", Zxid.epoch(facts.lastZxid()))
                 .put("zab_counter", Zxid.counter(facts.lastZxid()))
@@ -93,25 +97,38 @@ final class EnsembleCommands {
                 .answer();
     }
 
-    private static Optional<MemberLine> member(CommandContext context, long id) {
-        return MemberLine.all(context.facts().membership()).stream()
+    private static Optional<ServerLine> member(CommandContext context, long id) {
+        return members(context).stream()
                 .filter(member -> member.id() == id)
                 .findFirst();
     }
 
-    private static List<String> texts(List<MemberLine.Address> addresses) {
-        return addresses.stream().map(MemberLine.Address::text).toList();
+    private static Collection<ServerLine> members(CommandContext context) {
+        String text = context.facts().membership();
+        return text == null ? List.of() : MembershipText.parse(text).servers().values();
     }
 
-    private static List<String> hosts(List<MemberLine.Address> addresses) {
-        return addresses.stream().map(MemberLine.Address::host).distinct().toList();
+    private static List<Endpoint> quorum(ServerLine member) {
+        return member.addresses().stream().map(ServerLine.Address::quorum).toList();
+    }
+
+    private static List<Endpoint> election(ServerLine member) {
+        return member.addresses().stream().map(ServerLine.Address::election).toList();
+    }
+
+    private static List<String> texts(List<Endpoint> addresses) {
+        return addresses.stream().map(Endpoint::toString).toList();
+    }
+
+    private static List<String> hosts(List<Endpoint> addresses) {
+        return addresses.stream().map(Endpoint::bracketedHost).distinct().toList();
     }
 
     /** Describes this server's own addresses. They are all reported as reachable, without a probe. */
-    private static Map<String, @Nullable Object> addresses(List<MemberLine.Address> addresses) {
+    private static Map<String, @Nullable Object> addresses(List<Endpoint> addresses) {
         List<String> all = texts(addresses);
         List<Integer> ports =
-                addresses.stream().map(MemberLine.Address::port).distinct().toList();
+                addresses.stream().map(Endpoint::port).distinct().toList();
         return new ResponseFields()
                 .put("empty", addresses.isEmpty())
                 .put("all_addresses", all)

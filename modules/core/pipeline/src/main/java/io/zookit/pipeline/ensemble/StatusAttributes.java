@@ -3,7 +3,7 @@ package io.zookit.pipeline.ensemble;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.consensus.MemberReport;
-import io.zookit.status.Endpoint;
+import io.zookit.wire.Endpoint;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.PeerField;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.zookit.simulator.explore.SmallLink.Item;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.Member;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
 import io.zookit.zab.ZabSettings;
 import java.util.ArrayList;
@@ -53,10 +53,10 @@ final class SmallWorld {
     }
 
     private static Membership members() {
-        Map<Long, Member> members = new TreeMap<>();
+        Map<Long, ServerLine> members = new TreeMap<>();
         for (long id = 1; id <= SERVERS; id++) {
-            Member.Address address = new Member.Address("machine" + id, 2888, 3888);
-            members.put(id, new Member(id, List.of(address), true, ""));
+            ServerLine.Address address = new ServerLine.Address("machine" + id, 2888, 3888);
+            members.put(id, new ServerLine(id, List.of(address), true, ""));
         }
         return new Membership(0, new TreeMap<>(members), new TreeMap<>(), new TreeMap<>());
     }

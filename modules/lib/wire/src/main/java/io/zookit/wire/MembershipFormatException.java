@@ -1,4 +1,4 @@
-package io.zookit.zab;
+package io.zookit.wire;
 
 /** Thrown when a text is not a valid membership. It has no stack trace, so rejecting a peer's input is cheap. */
 public final class MembershipFormatException extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.zookit.status;
+package io.zookit.wire;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public record Endpoint(String host, int port) {
     private static final Pattern FORM = Pattern.compile("(?:\\[([^\\[\\]\\s]+)]|([^\\[\\]:\\s]+))(?::([0-9]{1,5}))?");
     private static final int DEFAULT_PORT = 2181;
-    private static final int PORT_MAX = 65_535;
+    static final int PORT_MAX = 65_535;
 
     /** Parses {@code host}, {@code host:port} or {@code [address]:port}. Returns empty for any other text. */
     public static Optional<Endpoint> parse(String text) {
@@ -29,6 +29,16 @@ public record Endpoint(String host, int port) {
     }
 
     /**
+     * Like {@link #parse}, for an address that must be valid.
+     *
+     * @throws IllegalArgumentException if it is not
+     */
+    public static Endpoint of(String text) {
+        return parse(text).orElseThrow(() -> new IllegalArgumentException(
+                "Invalid server address \"" + text + "\": expected HOST:PORT, such as zk1:2181"));
+    }
+
+    /**
      * Parses a connect string. A chroot is ignored.
      *
      * @throws IllegalArgumentException if an address is invalid
@@ -36,25 +46,28 @@ public record Endpoint(String host, int port) {
     public static List<Endpoint> parseAll(String servers) {
         List<Endpoint> all = new ArrayList<>();
         for (String text : servers.replaceFirst("/.*", "").split(",", -1)) {
-            all.add(parse(text)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "Invalid server address \"" + text + "\": expected HOST:PORT, such as zk1:2181")));
+            all.add(of(text));
         }
         return all.stream().distinct().toList();
     }
 
     /** Returns whether the host is a wildcard address. */
-    boolean isWildcard() {
+    public boolean isWildcard() {
         return host.matches("[0.:]+");
     }
 
     /** Returns whether the host is a loopback address, without resolving it. */
-    boolean isLoopback() {
+    public boolean isLoopback() {
         return host.toLowerCase(Locale.ROOT).matches("localhost|127\\.[0-9.]+|[0:]+:1");
+    }
+
+    /** Returns the host, in brackets if it is an IPv6 address. */
+    public String bracketedHost() {
+        return host.contains(":") ? "[" + host + "]" : host;
     }
 
     @Override
     public String toString() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return bracketedHost() + ":" + port;
     }
 }

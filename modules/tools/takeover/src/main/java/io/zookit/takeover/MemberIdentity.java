@@ -1,0 +1,72 @@
+package io.zookit.takeover;
+
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
+import io.zookit.status.EnsembleConfig;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The server id of a member, and the membership that it reports.
+ *
+ * @param self the server id of the reporting member
+ */
+record MemberIdentity(long self, EnsembleConfig config) {
+    /** The top byte of a session id identifies the server that created the session. */
+    private static final int SERVER_SHIFT = 56;
+
+    /**
+     * Identifies a member through a session with it.
+     *
+     * @param sessionId the id of a session that this member created
+     * @param configuration the data of {@code /zookeeper/config}
+     * @return empty if the data is not a membership
+     */
+    static Optional<MemberIdentity> of(long sessionId, String configuration) {
+        return EnsembleConfig.parse(configuration).map(config -> new MemberIdentity(config.idWithLowByte(sessionId >>> SERVER_SHIFT), config));
+    }
+
+    /** Returns whether the other members form a quorum without the reporting one. */
+    boolean canSpareSelf() {
+        return config.quorum().holds(id -> id != self);
+    }
+
+    /**
+     * Checks the membership against the addresses that the operator has given.
+     *
+     * @param memberships the membership reported by each address; empty if it could not be read
+     * @return a description of the problem, or empty if each member appears to be listed exactly once
+     */
+    static Optional<String> flaw(Map<Endpoint, Optional<MemberIdentity>> memberships) {
+        Map<Long, Endpoint> named = new HashMap<>();
+        SortedMap<Long, ServerLine> members = new TreeMap<>();
+        long silent = 0;
+        for (Map.Entry<Endpoint, Optional<MemberIdentity>> entry : memberships.entrySet()) {
+            if (entry.getValue().isEmpty()) {
+                silent++;
+                continue;
+            }
+            MemberIdentity membership = entry.getValue().get();
+            members.putAll(membership.config.servers());
+            Endpoint before = named.put(membership.self, entry.getKey());
+            if (before != null) {
+                return Optional.of(before + " and " + entry.getKey() + " are the same member, server." + membership.self
+                        + ": list it only once");
+            }
+        }
+        members.keySet().removeAll(named.keySet());
+        // Each address that could not be queried may be one of the members that seem to be missing.
+        return members.size() <= silent
+                ? Optional.empty()
+                : Optional.of("not all members are listed. Add the client address of "
+                        + members.values().stream().map(ServerLine::toString).collect(Collectors.joining(" and of ")));
+    }
+}
