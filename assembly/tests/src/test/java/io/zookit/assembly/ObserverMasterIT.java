@@ -46,6 +46,9 @@ class ObserverMasterIT {
             }
             try (Client atObserver = Client.connect(relayed.connectString(), Ledger.SESSION_TIMEOUT_MILLIS);
                     Client atMaster = Client.connect(ensemble.member(MASTER).connectString())) {
+                if (leader == Member.Kind.OURS && observer == Member.Kind.OURS) {
+                    assertEquals(2, atObserver.zk().getData("/keeper/feature_flags", false, null).length);
+                }
                 atObserver.zk().create("/owned", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 for (int i = 0; i < 50; i++) {
                     atMaster.zk().setData("/owned", Client.bytes("v" + i), -1);

@@ -1,21 +1,19 @@
 package io.zookit.config;
 
-import io.zookit.wire.MembershipText;
-import io.zookit.wire.Endpoint;
-import io.zookit.wire.MembershipFormatException;
-import io.zookit.wire.ServerLine;
-import java.util.Optional;
 import io.zookit.config.Ensemble.Address;
 import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
 import io.zookit.config.Ensemble.Role;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,7 +62,7 @@ final class EnsembleReader {
                 weights.put(id.getAsLong(), MembershipText.parseWeight(entry.value()));
             }
         } catch (MembershipFormatException malformed) {
-String reason = String.valueOf(malformed.getMessage());
+            String reason = String.valueOf(malformed.getMessage());
             problems.add(Problem.error(
                     entry,
                     SyntaxHint.inValue(entry.value())
@@ -76,18 +74,26 @@ String reason = String.valueOf(malformed.getMessage());
     private Member member(long id, ConfigEntry entry) {
         ServerLine line = ServerLine.parse(id, entry.value());
         if (line.addresses().size() > 1 && !severalAddresses) {
-            throw new MembershipFormatException("several addresses need multiAddress.enabled=true. Add that line or keep one address.");
+            throw new MembershipFormatException(
+                    "several addresses need multiAddress.enabled=true. Add that line or keep one address.");
         }
         List<Address> addresses = new ArrayList<>();
         for (ServerLine.Address address : line.addresses()) {
             addresses.add(new Address(address.host(), fixed(address.quorumPort()), fixed(address.electionPort())));
         }
         Role role = line.voter() ? Role.PARTICIPANT : Role.OBSERVER;
-        return new Member(id, List.copyOf(addresses), role, clients(line.clientBinding()), clients(line.secureClientBinding()), entry);
+        return new Member(
+                id,
+                List.copyOf(addresses),
+                role,
+                clients(line.clientBinding()),
+                clients(line.secureClientBinding()),
+                entry);
     }
 
     private static List<ClientAddress> clients(Optional<Endpoint> binding) {
-        return binding.map(bound -> List.of(new ClientAddress(bound.host(), fixed(bound.port())))).orElse(List.of());
+        return binding.map(bound -> List.of(new ClientAddress(bound.host(), fixed(bound.port()))))
+                .orElse(List.of());
     }
 
     private static int fixed(int port) {

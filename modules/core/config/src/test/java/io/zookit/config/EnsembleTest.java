@@ -88,7 +88,9 @@ class EnsembleTest {
         assertEquals(List.of("zoo.cfg:5 server.1=a:1:2:observer:5: " + FORM), errors("server.1=a:1:2:observer:5"));
         assertEquals(List.of("zoo.cfg:5 server.1=a:1:2;3;4;5: " + FORM), errors("server.1=a:1:2;3;4;5"));
         assertEquals(List.of("zoo.cfg:5 server.1=a::2: " + FORM), errors("server.1=a::2"));
-        assertEquals(List.of("zoo.cfg:5 server.1=a:0:2: others cannot connect to port 0. Choose a fixed port."), errors("server.1=a:0:2"));
+        assertEquals(
+                List.of("zoo.cfg:5 server.1=a:0:2: others cannot connect to port 0. Choose a fixed port."),
+                errors("server.1=a:0:2"));
         assertEquals(
                 List.of("zoo.cfg:5 server.1=a:1:65536: 65536 is not a port number. " + FORM),
                 errors("server.1=a:1:65536"));
@@ -104,7 +106,8 @@ class EnsembleTest {
                                 + " keep one address."),
                 errors("server.1=a:1:2|b:1:2"));
         assertEquals(
-                List.of("zoo.cfg:6 server.1=a:1:2:participant|b:1:2:observer: all addresses of a server must have the same role."),
+                List.of(
+                        "zoo.cfg:6 server.1=a:1:2:participant|b:1:2:observer: all addresses of a server must have the same role."),
                 errors("multiAddress.enabled=true\nserver.1=a:1:2:participant|b:1:2:observer"));
     }
 

@@ -15,6 +15,9 @@ import java.util.Map;
  */
 final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiReadOperation.MultiRead> {
 
+    /** A longer response is built in pieces of this size. One growing array would need three times the memory. */
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final Map<Integer, ReadOperation<PathRequest>> standard = Map.of(
             OpCode.EXISTS.code(), new ExistsOperation(),
             OpCode.GET_DATA.code(), new GetDataOperation(Extensions.NONE),
@@ -22,9 +25,17 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
             OpCode.GET_CHILDREN2.code(), new GetChildrenOperation(OpCode.GET_CHILDREN2));
 
     private final Extensions extensions;
+    private final int readsMax;
+    private final Runnable exceeded;
 
     ExtendedMultiReadOperation(Extensions extensions) {
+        this(extensions, Integer.MAX_VALUE, () -> {});
+    }
+
+    ExtendedMultiReadOperation(Extensions extensions, int readsMax, Runnable exceeded) {
         this.extensions = extensions;
+        this.readsMax = readsMax;
+        this.exceeded = exceeded;
     }
 
     record MultiRead(List<Part> parts, ResponseSize size) implements RequestBody {
@@ -100,6 +111,10 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
         List<Part> parts = new ArrayList<>();
         MultiHeader header;
         while (!(header = MultiHeader.read(body)).done()) {
+            if (parts.size() == readsMax) {
+                exceeded.run();
+                throw new WireFormatException("a multiRead has more than " + readsMax + " reads");
+            }
             parts.add(decode(header.type(), body));
         }
         return new MultiRead(List.copyOf(parts), new ResponseSize());
@@ -126,7 +141,11 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
     }
 
     private static ErrorCode serve(MultiRead request, ReadContext context, ExtensionWork work, JuteWriter reply) {
+        int piece = reply.size();
         for (Part part : request.parts()) {
+            if (reply.size() - piece >= PIECE_BYTES) {
+                reply.moveOut(piece);
+            }
             int start = reply.size();
             new MultiHeader(part.resultType(), false, ErrorCode.OK.code()).write(reply);
             ErrorCode error = part.serve(context, work, reply);
@@ -140,6 +159,12 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
         }
         MultiHeader.END.write(reply);
         return ErrorCode.OK;
+    }
+
+    @Override
+    public boolean buildsInPieces(MultiRead request) {
+        // The response to a single read of an extension can be large, and is built in one piece.
+        return request.parts().stream().allMatch(StandardPart.class::isInstance);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.tree.DataTree;
 
 /**
  * Limits the work that protocol extensions may do for one request. Work is counted in units: one for each znode lookup,
@@ -15,6 +16,16 @@ final class ExtensionWork {
 
     private long unitsLeft = UNITS_MAX;
     private boolean listed;
+
+    /**
+     * Returns the limit for a read. It suffices to visit the whole tree once, because a client without the extension
+     * could read the same znodes with separate requests.
+     */
+    static ExtensionWork forRead(DataTree tree) {
+        ExtensionWork work = new ExtensionWork();
+        work.unitsLeft = Math.max(UNITS_MAX, 2 * (tree.nodeCount() + tree.approximateDataBytes() / BYTES_PER_UNIT));
+        return work;
+    }
 
     /** Thrown to abort a request that has exceeded the work limit. */
     static final class Exceeded extends RuntimeException {

@@ -103,4 +103,13 @@ public final class Operations {
     public @Nullable Operation<?> findExtended(int code) {
         return code == OpCode.MULTI_READ.code() ? extendedMultiRead : find(code);
     }
+
+    /**
+     * Returns the extended multiRead for a request whose length does not sufficiently limit the number of its reads.
+     *
+     * @param exceeded called if a request has more than {@code readsMax} reads; the request then counts as malformed
+     */
+    public Operation<?> boundedMultiRead(int readsMax, Runnable exceeded) {
+        return new ExtendedMultiReadOperation(extensions, readsMax, exceeded);
+    }
 }

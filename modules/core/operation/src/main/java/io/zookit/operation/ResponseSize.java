@@ -19,7 +19,7 @@ final class ResponseSize {
         if (zxid != context.tree().lastZxid()) {
             zxid = context.tree().lastZxid();
             try {
-                bytes = measure.applyAsLong(new ExtensionWork());
+                bytes = measure.applyAsLong(ExtensionWork.forRead(context.tree()));
                 exceeded = false;
             } catch (ExtensionWork.Exceeded tooMuch) {
                 bytes = 0;
@@ -35,7 +35,7 @@ final class ResponseSize {
             return ExtensionWork.refuse(context.limits(), context.caller().sessionId());
         }
         try {
-            return serve.apply(new ExtensionWork());
+            return serve.apply(ExtensionWork.forRead(context.tree()));
         } catch (ExtensionWork.Exceeded tooMuch) {
             return ExtensionWork.refuse(context.limits(), context.caller().sessionId());
         }

@@ -29,6 +29,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -311,6 +312,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     @Override
     public void electionStarted(String reason) {
         elections.started(reason);
+    }
+
+    @Override
+    public Map<String, String> initialAttributes() {
+        return attributes.own();
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.OpCode;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,31 @@ class KeeperEnsembleTest {
                 assertEquals("", client.flags());
                 client.send(503, "/d", 100);
                 assertTrue(client.raw.isClosedByServer());
+            }
+        }
+    }
+
+    @Test
+    void theFlagsStayAnnouncedWhileAMemberRestarts() {
+        try (TestEnsemble ensemble = TestEnsemble.start(directory, 3);
+                KeeperClient client = new KeeperClient(ensemble.address(ensemble.leader()))) {
+            int follower = ensemble.follower();
+            CompletableFuture<Void> restarts = CompletableFuture.runAsync(() -> {
+                for (int i = 0; i < 3; i++) {
+                    ensemble.stop(follower);
+                    ensemble.start(follower);
+                    ensemble.awaitServing();
+                    try (KeeperClient early = new KeeperClient(ensemble.address(follower))) {
+                        assertEquals("fff0", early.flags());
+                    }
+                }
+            });
+            try {
+                while (!restarts.isDone()) {
+                    assertEquals("fff0", client.flags());
+                }
+            } finally {
+                restarts.join();
             }
         }
     }

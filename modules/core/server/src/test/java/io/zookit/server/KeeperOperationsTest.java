@@ -259,4 +259,51 @@ class KeeperOperationsTest {
             assertTrue(monitor.readText().contains("zk_expensive_extended_requests_rejected\t1\n"));
         }
     }
+
+    @Test
+    void aMultiReadMayExceedTheRequestLimitButAWriteMayNot() {
+        start("jute.maxbuffer", "100000");
+        client.flags();
+        String large = "y".repeat(70_000);
+        client.raw.setData("/a/b", large, -1);
+        List<Object> reads = List.of(
+                Collections.nCopies(500, List.of(part(4, "/a", false), part(4, "/none", false))),
+                part(4, "/a/b", false));
+        String results =
+                hex(4, false, 0, "x", stat("/a"), 4, false, -101).repeat(500) + hex(4, false, 0, large, stat("/a/b"));
+        assertTrue(results.repeat(20).equals(client.parts(OpCode.MULTI_READ, Collections.nCopies(20, reads))));
+
+        announce(client, 100_001, OpCode.MULTI);
+        assertTrue(client.raw.isClosedByServer());
+    }
+
+    @Test
+    void aLargeMultiReadNeedsTheFlagsAndMustFitIntoMemory() {
+        start();
+        announce(client, 2_000_000, OpCode.MULTI_READ);
+        assertTrue(client.raw.isClosedByServer());
+        try (KeeperClient other = new KeeperClient(server.address())) {
+            other.flags();
+            announce(other, Integer.MAX_VALUE, OpCode.MULTI_READ);
+            assertTrue(other.raw.isClosedByServer());
+        }
+    }
+
+    @Test
+    void anAbandonedLargeMultiReadReleasesItsReservation() {
+        start("jute.maxbuffer", "1000", "limits.unreadAnswerBytes", Integer.toString(1 << 30));
+        client.flags();
+        try (KeeperClient stalled = new KeeperClient(server.address())) {
+            stalled.flags();
+            announce(stalled, 1 << 27, OpCode.MULTI_READ);
+            assertEquals(0, client.raw.setData("/a", "x".repeat(900), -1).error());
+            client.send(OpCode.MULTI_READ.code(), Collections.nCopies(100, part(3, "/a", false)), -1, true, -1);
+        }
+        assertEquals(0, client.raw.read().error());
+    }
+
+    /** Sends only the length and the header of a request. */
+    private static void announce(KeeperClient sender, int length, OpCode code) {
+        sender.raw.sendBytes(HexFormat.of().parseHex(hex(length, 1, code.code())));
+    }
 }

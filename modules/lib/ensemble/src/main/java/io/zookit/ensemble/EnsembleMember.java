@@ -104,6 +104,7 @@ public final class EnsembleMember implements EnsembleConsensus {
                 history.read(emptyVote()),
                 parts.random().nextLong(),
                 dispatcher);
+        node.publishAttributes(MemberState.validate(replica.initialAttributes()));
         if (recovered.undecided() != null) {
             node.recoveredMembership(recovered.undecided());
         }

@@ -1,8 +1,8 @@
 package io.zookit.status;
 
+import io.zookit.status.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
-import io.zookit.status.MemberStatus.PeerField;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,10 @@
 package io.zookit.status;
 
-import io.zookit.wire.MembershipText;
 import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.MembershipText;
 import io.zookit.wire.Quorum;
 import io.zookit.wire.ServerLine;
-import java.util.TreeSet;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -30,7 +26,8 @@ import java.util.stream.Collectors;
  */
 public record EnsembleConfig(
         SortedMap<Long, ServerLine> servers, Map<Long, Long> groups, Map<Long, Long> weights, long version) {
-    private static final Pattern MEMBERSHIP_LINE = Pattern.compile("\\s*((server|group|weight)\\.-?[0-9]+|version)\\s*=.*");
+    private static final Pattern MEMBERSHIP_LINE =
+            Pattern.compile("\\s*((server|group|weight)\\.-?[0-9]+|version)\\s*=.*");
 
     /** Copies the maps. */
     public EnsembleConfig {
@@ -46,19 +43,24 @@ public record EnsembleConfig(
     public static Optional<EnsembleConfig> parse(String text) {
         MembershipText parsed;
         try {
-            parsed = MembershipText.parse(text.lines().filter(MEMBERSHIP_LINE.asMatchPredicate()).collect(Collectors.joining("\n")));
+            parsed = MembershipText.parse(
+                    text.lines().filter(MEMBERSHIP_LINE.asMatchPredicate()).collect(Collectors.joining("\n")));
         } catch (MembershipFormatException malformed) {
             return Optional.empty();
         }
         Map<Long, Long> groups = new TreeMap<>();
         parsed.groups().forEach((group, ids) -> ids.forEach(id -> groups.put(id, group)));
-        return parsed.servers().isEmpty() ? Optional.empty()
+        return parsed.servers().isEmpty()
+                ? Optional.empty()
                 : Optional.of(new EnsembleConfig(parsed.servers(), groups, parsed.weights(), parsed.version()));
     }
 
     /** Returns the member that creates session ids with this top byte, which is the low byte of its server id. */
     public long idWithLowByte(long idByte) {
-        return servers.keySet().stream().filter(id -> (id & 0xff) == idByte).findFirst().orElse(idByte);
+        return servers.keySet().stream()
+                .filter(id -> (id & 0xff) == idByte)
+                .findFirst()
+                .orElse(idByte);
     }
 
     /** Returns the ids of the participants, in ascending order. */
@@ -87,9 +89,9 @@ public record EnsembleConfig(
      * @return empty if the members do not form a quorum
      */
     public OptionalInt faultTolerance(Set<Long> running) {
-int failures = quorum().failuresToLose(running);
-return failures == 0 ? OptionalInt.empty() : OptionalInt.of(failures - 1);
-}
+        int failures = quorum().failuresToLose(running);
+        return failures == 0 ? OptionalInt.empty() : OptionalInt.of(failures - 1);
+    }
 
     /** Returns a copy in which a member is added or replaced. */
     public EnsembleConfig with(ServerLine server) {
@@ -116,6 +118,6 @@ return failures == 0 ? OptionalInt.empty() : OptionalInt.of(failures - 1);
 
     /** Returns the server, group and weight lines, as a reconfig request contains them. */
     public List<String> lines() {
-return new MembershipText(version, servers, votersByGroup(), new TreeMap<>(weights)).lines();
-}
+        return new MembershipText(version, servers, votersByGroup(), new TreeMap<>(weights)).lines();
+    }
 }

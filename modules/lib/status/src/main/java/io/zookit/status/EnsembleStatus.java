@@ -1,9 +1,9 @@
 package io.zookit.status;
 
-import io.zookit.wire.Endpoint;
-import io.zookit.wire.ServerLine;
 import io.zookit.model.Zxid;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

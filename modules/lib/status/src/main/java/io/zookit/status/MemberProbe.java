@@ -1,7 +1,7 @@
 package io.zookit.status;
 
-import io.zookit.wire.Endpoint;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,7 +111,9 @@ final class MemberProbe {
         MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
         if (report.number(Field.ID) == null) {
             int idByte = found.get().idByte();
-            long id = EnsembleConfig.parse(found.get().config()).map(config -> config.idWithLowByte(idByte)).orElse((long) idByte);
+            long id = EnsembleConfig.parse(found.get().config())
+                    .map(config -> config.idWithLowByte(idByte))
+                    .orElse((long) idByte);
             completed.set(Field.ID, id);
         }
         return completed.build();

@@ -1,7 +1,7 @@
 package io.zookit.status;
 
-import io.zookit.wire.Endpoint;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

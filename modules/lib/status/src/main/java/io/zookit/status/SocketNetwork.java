@@ -1,7 +1,7 @@
 package io.zookit.status;
 
-import io.zookit.wire.Endpoint;
 import io.zookit.status.ProbeException.Kind;
+import io.zookit.wire.Endpoint;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

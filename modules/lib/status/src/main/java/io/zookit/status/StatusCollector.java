@@ -1,8 +1,8 @@
 package io.zookit.status;
 
+import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
-import io.zookit.status.MemberStatus.Field;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.zookit.status;
 
-import io.zookit.wire.Endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +8,7 @@ import io.zookit.status.EnsembleStatus.Health;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.MemberStatus.PeerField;
 import io.zookit.status.ProbeException.Kind;
+import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -34,8 +34,9 @@ public record Endpoint(String host, int port) {
      * @throws IllegalArgumentException if it is not
      */
     public static Endpoint of(String text) {
-        return parse(text).orElseThrow(() -> new IllegalArgumentException(
-                "Invalid server address \"" + text + "\": expected HOST:PORT, such as zk1:2181"));
+        return parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "Invalid server address \"" + text + "\": expected HOST:PORT, such as zk1:2181"));
     }
 
     /**

@@ -103,6 +103,40 @@ public final class JuteWriter {
         }
     }
 
+    /**
+     * Turns the bytes after a position into shared buffers, so that the array need not grow. The output stays the same,
+     * but later positions become invalid. Has no effect on a writer that copies all buffers.
+     */
+    public void moveOut(int position) {
+        if (sharedBytesMin == Integer.MAX_VALUE) {
+            return;
+        }
+        if (shared == null) {
+            shared = new ArrayList<>();
+        }
+        int first = shared.size();
+        while (first > 0 && shared.get(first - 1).position() > position) {
+            first--;
+        }
+        List<Shared> later = List.copyOf(shared.subList(first, shared.size()));
+        shared.subList(first, shared.size()).clear();
+        int from = position;
+        for (Shared each : later) {
+            shareCopy(shared, position, from, each.position());
+            shared.add(new Shared(position, each.source(), each.offset(), each.length()));
+            from = each.position();
+        }
+        shareCopy(shared, position, from, size);
+        size = position;
+    }
+
+    private void shareCopy(List<Shared> all, int position, int from, int to) {
+        if (to > from) {
+            all.add(new Shared(position, Arrays.copyOfRange(bytes, from, to), 0, to - from));
+            sharedBytes += to - from;
+        }
+    }
+
     /** Discards the content and keeps the capacity. */
     public void clear() {
         size = 0;

@@ -69,7 +69,9 @@ public record MembershipText(
 
     /** Parses the value of a {@code group.N} line, or throws {@link MembershipFormatException}. */
     public static List<Long> parseGroup(String value) {
-        return ServerLineParser.split(value, ":").stream().map(MembershipText::parseId).toList();
+        return ServerLineParser.split(value, ":").stream()
+                .map(MembershipText::parseId)
+                .toList();
     }
 
     /** Parses the value of a {@code weight.N} line, or throws {@link MembershipFormatException}. */

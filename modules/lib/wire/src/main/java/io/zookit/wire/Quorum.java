@@ -1,13 +1,13 @@
 package io.zookit.wire;
 
-import java.util.HashSet;
 import java.util.Comparator;
-import java.util.TreeMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /** Decides whether a set of servers is a quorum. Any two quorums have at least one voter in common. */

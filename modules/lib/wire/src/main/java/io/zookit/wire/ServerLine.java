@@ -1,10 +1,10 @@
 package io.zookit.wire;
 
-import java.util.StringJoiner;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -44,7 +44,9 @@ final class ServerLineParser {
     }
 
     private static String clientText(List<String> sections, int index) {
-        return index < sections.size() ? client(sections.get(index)).map(Endpoint::toString).orElse("") : "";
+        return index < sections.size()
+                ? client(sections.get(index)).map(Endpoint::toString).orElse("")
+                : "";
     }
 
     /** Parses {@code [host:]port}. Returns empty for an empty text. */

@@ -30,7 +30,18 @@ class ServerLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "4", "4=", "4=;", "4=|", "4=zk4:2888", "4=zk4:2888:99999", "x=zk4:1:2", "4=zk4:1:2;3,5=zk5:1:2"})
+    @ValueSource(
+            strings = {
+                "",
+                "4",
+                "4=",
+                "4=;",
+                "4=|",
+                "4=zk4:2888",
+                "4=zk4:2888:99999",
+                "x=zk4:1:2",
+                "4=zk4:1:2;3,5=zk5:1:2"
+            })
     void invalidLinesAreRejected(String text) {
         assertThrows(MembershipFormatException.class, () -> ServerLine.parse("server." + text));
     }

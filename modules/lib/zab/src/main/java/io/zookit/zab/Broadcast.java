@@ -1,10 +1,10 @@
 package io.zookit.zab;
 
-import io.zookit.wire.Quorum;
-import io.zookit.wire.ServerLine;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
+import io.zookit.wire.Quorum;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.ServerLine;
 import java.util.function.LongConsumer;
 
 /**

@@ -1,10 +1,10 @@
 package io.zookit.zab;
 
-import io.zookit.wire.Quorum;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.Quorum;
 import io.zookit.wire.QuorumMessage;
 import java.util.LinkedHashMap;
 import java.util.List;

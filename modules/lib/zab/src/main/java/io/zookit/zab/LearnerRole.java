@@ -1,10 +1,10 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.MemberState;
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -139,6 +139,9 @@ abstract class LearnerRole extends ActiveRole {
      *     fencing and {@link QuorumMessage.RelayChannel}
      */
     void serving(long epoch, long committedZxid, QuorumMessage.@Nullable SessionFencing relayFencing) {}
+
+    /** Called when the leader has sent the states of all members. */
+    void membersReported(QuorumMessage.MemberStates states) {}
 
     /**
      * Called when the leader has committed the transactions up to a zxid.
@@ -322,6 +325,7 @@ abstract class LearnerRole extends ActiveRole {
         } else if (message instanceof QuorumMessage.MemberStates states && supervised) {
             core.directory.replace(states.members());
             core.directory.report();
+            membersReported(states);
         } else if (message instanceof QuorumMessage.LeaderTransfer transfer && supervised) {
             leaveReason = LeaderTransfer.reason(transfer.successor());
             core.startElectionFor(transfer.successor(), leaveReason);

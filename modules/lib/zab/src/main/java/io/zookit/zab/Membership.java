@@ -1,7 +1,7 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipText;
 import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.MembershipText;
 import io.zookit.wire.Quorum;
 import io.zookit.wire.ServerLine;
 import java.nio.ByteBuffer;
@@ -81,7 +81,7 @@ public record Membership(
      */
     public static Membership parse(String text) {
         MembershipText parsed = MembershipText.parse(text);
-return new Membership(parsed.version(), parsed.servers(), parsed.groups(), parsed.weights());
+        return new Membership(parsed.version(), parsed.servers(), parsed.groups(), parsed.weights());
     }
 
     /**

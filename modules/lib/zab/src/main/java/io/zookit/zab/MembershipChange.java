@@ -1,20 +1,19 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipText;
-import io.zookit.wire.MembershipFormatException;
-import io.zookit.wire.ServerLine;
-import java.util.stream.Stream;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,8 +159,9 @@ public record MembershipChange(
             endpoints.add(address.host() + ":" + address.quorumPort());
             endpoints.add(address.host() + ":" + address.electionPort());
         }
-Stream.concat(member.clientBinding().stream(), member.secureClientBinding().stream())
-.filter(client -> !client.isWildcard() && !client.isLoopback()).forEach(client -> endpoints.add(client.toString()));
+        Stream.concat(member.clientBinding().stream(), member.secureClientBinding().stream())
+                .filter(client -> !client.isWildcard() && !client.isLoopback())
+                .forEach(client -> endpoints.add(client.toString()));
         return endpoints;
     }
 

@@ -22,6 +22,7 @@ final class ObserverMaster implements BroadcastState {
     private long epoch;
     private long committedZxid;
     private QuorumMessage.@Nullable SessionFencing fencing;
+    private QuorumMessage.@Nullable MemberStates states;
     private long pingMillis = Long.MAX_VALUE;
 
     ObserverMaster(Core core, LearnerRole follower) {
@@ -91,7 +92,10 @@ final class ObserverMaster implements BroadcastState {
 
     void received(long link, QuorumMessage message) {
         Learner observer = observers.get(link);
-        if (observer == null || message instanceof QuorumMessage.Unknown) {
+        // The leader collects only the states of its own learners.
+        if (observer == null
+                || message instanceof QuorumMessage.Unknown
+                || message instanceof QuorumMessage.MemberUpdate) {
             return;
         }
         if (observer.step() == Learner.Step.CONNECTED) {
@@ -115,7 +119,7 @@ final class ObserverMaster implements BroadcastState {
     private void introduced(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.ObserverInfo hello
                 && hello.info().protocolVersion() >= LearnerInfo.PROTOCOL_VERSION) {
-            observers.introduce(observer, hello.info(), true, false);
+            observers.introduce(observer, hello.info(), true, core.settings.supervises());
             sendEpoch(observer);
         } else {
             observers.drop(observer, "this server does not lead, and serves only observers");
@@ -128,7 +132,18 @@ final class ObserverMaster implements BroadcastState {
      */
     private void sendEpoch(Learner observer) {
         if (serving && observer.step() == Learner.Step.DISCOVERY) {
-            observer.sendLeaderInfo(new QuorumMessage.LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION));
+            int flags = receivesStates(observer) ? LearnerInfo.SUPERVISION : 0;
+            observer.sendLeaderInfo(new QuorumMessage.LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION | flags));
+        }
+    }
+
+    private boolean receivesStates(Learner observer) {
+        return observer.supportsSupervision() && follower.isSupervised();
+    }
+
+    private void sendStates(Learner observer) {
+        if (states != null && observer.isSynced() && receivesStates(observer)) {
+            observer.send(states);
         }
     }
 
@@ -146,6 +161,7 @@ final class ObserverMaster implements BroadcastState {
     private void welcome(Learner observer) {
         if (observer.step() == Learner.Step.SENT) {
             observer.synced(core.nowMillis());
+            sendStates(observer);
             observer.startServing(fencing);
             synchronization.resumeThrottled();
         }
@@ -164,6 +180,12 @@ final class ObserverMaster implements BroadcastState {
     }
 
     // ---- from the leader
+
+    /** Passes the states of the members on to the observers, and keeps them for those that connect later. */
+    void membersReported(QuorumMessage.MemberStates reported) {
+        states = reported;
+        observers.all().forEach(this::sendStates);
+    }
 
     /** Passes a response on to the observer that requested it, unless that observer has disconnected. */
     void respond(long link, QuorumMessage response) {

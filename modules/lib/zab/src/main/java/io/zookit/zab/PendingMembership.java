@@ -1,7 +1,7 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.Zxid;
+import io.zookit.wire.MembershipFormatException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;

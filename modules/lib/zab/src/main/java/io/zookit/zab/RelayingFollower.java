@@ -62,6 +62,11 @@ final class RelayingFollower extends Following {
     }
 
     @Override
+    void membersReported(QuorumMessage.MemberStates states) {
+        master.membersReported(states);
+    }
+
+    @Override
     void committed(long zxid, long designatedLeader) {
         master.committed(zxid, designatedLeader);
     }

@@ -1,8 +1,8 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipFormatException;
 import io.zookit.model.Check;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import java.util.List;

@@ -16,5 +16,4 @@
 @NullMarked
 package io.zookit.zab;
 
-import io.zookit.wire.Quorum;
 import org.jspecify.annotations.NullMarked;

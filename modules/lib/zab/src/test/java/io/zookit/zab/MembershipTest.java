@@ -1,13 +1,13 @@
 package io.zookit.zab;
 
-import io.zookit.wire.MembershipFormatException;
-import io.zookit.wire.Quorum;
-import io.zookit.wire.ServerLine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.Quorum;
+import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -43,12 +43,24 @@ class MembershipComparisonTest {
     @Test
     void bothParsersAcceptAndWriteTheSameLines() {
         List<String> lines = List.of("0.0.0.0", "127.0.0.1", "[0:0:0:0:0:0:0:1]", "[0:0:0:0:0:0:0:1");
-        lines = append(lines, List.of("", ":1", ":1:2", ":01:+2", ":0:65535", ":1:65536", ":-1:2", "::2", ":0x1:2", ":1:2:3"));
+        lines = append(
+                lines, List.of("", ":1", ":1:2", ":01:+2", ":0:65535", ":1:65536", ":-1:2", "::2", ":0x1:2", ":1:2:3"));
         lines = append(lines, ROLES);
         List<String> second = append(List.of("|127.0.0.2:3:4"), ROLES);
         second.addAll(List.of("", "|", "|127.0.0.2"));
         lines = append(lines, second);
-        lines = append(lines, List.of("", ";", ";5", ";5;", ";127.0.0.1:5", ";[0:0:0:0:0:0:0:0]:5", ";x", ";127.0.0.1:5:6", ";70000"));
+        lines = append(
+                lines,
+                List.of(
+                        "",
+                        ";",
+                        ";5",
+                        ";5;",
+                        ";127.0.0.1:5",
+                        ";[0:0:0:0:0:0:0:0]:5",
+                        ";x",
+                        ";127.0.0.1:5:6",
+                        ";70000"));
         int accepted = 0;
         for (String line : lines) {
             String expected = apache(line);
@@ -103,7 +115,9 @@ class MembershipComparisonTest {
         for (long id = random.nextInt(7); id >= 0; id--) {
             text.servers().put(id, ServerLine.parse(id, "127.0.0.1:1:2"));
             if (grouped) {
-                text.groups().computeIfAbsent(random.nextLong(3), group -> new ArrayList<>()).add(id);
+                text.groups()
+                        .computeIfAbsent(random.nextLong(3), group -> new ArrayList<>())
+                        .add(id);
                 text.weights().put(id, random.nextLong(4));
             }
         }

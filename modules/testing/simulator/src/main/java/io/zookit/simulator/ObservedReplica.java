@@ -7,6 +7,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Intercepts the calls from a server's ZAB implementation to its request pipeline, and reports them to the event trace
@@ -190,6 +191,11 @@ final class ObservedReplica implements EnsembleReplica {
             throw server.breaks("I21", "stops, and its disk is sound: " + reason);
         }
         process.exit(reason);
+    }
+
+    @Override
+    public Map<String, String> initialAttributes() {
+        return KeeperScenario.isPartOf(world.options) ? shipped.initialAttributes() : Map.of();
     }
 
     @Override

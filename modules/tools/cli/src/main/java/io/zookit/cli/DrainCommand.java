@@ -3,11 +3,11 @@ package io.zookit.cli;
 import static io.zookit.cli.EnsembleAccess.refusal;
 
 import io.zookit.client.Client;
-import io.zookit.wire.Endpoint;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
+import io.zookit.wire.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -3,10 +3,10 @@ package io.zookit.cli;
 import static io.zookit.cli.EnsembleAccess.refusal;
 
 import io.zookit.client.Client;
-import io.zookit.wire.Endpoint;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

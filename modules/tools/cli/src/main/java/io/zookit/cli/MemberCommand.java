@@ -1,7 +1,7 @@
 package io.zookit.cli;
 
-import io.zookit.wire.MembershipFormatException;
 import io.zookit.status.EnsembleConfig;
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,8 +97,10 @@ final class MemberCommand {
             } catch (MembershipFormatException malformed) {
                 throw invalid("Invalid server line " + malformed.getMessage());
             }
-            if (text.contains(",") || line.clientAddress().or(line::secureClientAddress).isEmpty()) {
-                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM + "', in quotes because of the semicolon");
+            if (text.contains(",")
+                    || line.clientAddress().or(line::secureClientAddress).isEmpty()) {
+                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM
+                        + "', in quotes because of the semicolon");
             }
             return line;
         }
@@ -106,7 +108,7 @@ final class MemberCommand {
         @Override
         public Integer call() throws InterruptedException {
             String text = arguments.get(arguments.size() - 1);
-ServerLine line = parse(text.strip());
+            ServerLine line = parse(text.strip());
             editor(arguments).add(line, grouping(line.id()), replace);
             return Main.EXIT_NORMAL;
         }

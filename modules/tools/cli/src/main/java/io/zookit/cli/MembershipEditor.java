@@ -3,12 +3,12 @@ package io.zookit.cli;
 import static io.zookit.cli.EnsembleAccess.refusal;
 
 import io.zookit.client.Client;
-import io.zookit.wire.Endpoint;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.io.PrintWriter;
 import java.time.Duration;

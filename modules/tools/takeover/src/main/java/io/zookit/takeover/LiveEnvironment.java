@@ -1,18 +1,16 @@
 package io.zookit.takeover;
 
-import io.zookit.wire.Endpoint;
-import io.zookit.status.ProbeException;
-import io.zookit.status.SocketNetwork;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
+import io.zookit.status.ProbeException;
+import io.zookit.status.SocketNetwork;
+import io.zookit.wire.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +62,8 @@ final class LiveEnvironment implements Environment {
 
     @Override
     public Optional<MemberStatus> status(Endpoint address) {
-try {
-String answer = new SocketNetwork(null, ANSWER_MILLIS).request(address, "srvr");
+        try {
+            String answer = new SocketNetwork(null, ANSWER_MILLIS).request(address, "srvr");
             if (answer.contains(REFUSED) && refusing.add(address)) {
                 print("note: " + address
                         + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
@@ -89,7 +87,8 @@ String answer = new SocketNetwork(null, ANSWER_MILLIS).request(address, "srvr");
         try (Client client = Client.connect(options)) {
             Data configuration = client.get(CONFIGURATION, null).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
             byte[] bytes = configuration.bytes();
-            return MemberIdentity.of(client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8));
+            return MemberIdentity.of(
+                    client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8));
         } catch (ExecutionException | TimeoutException refused) {
             if (reticent.add(address)) {
                 print("note: " + address + " does not let clients read the membership (" + CONFIGURATION

@@ -1,8 +1,8 @@
 package io.zookit.takeover;
 
-import io.zookit.wire.Endpoint;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.takeover.LiveEnvironment.Purpose;
+import io.zookit.wire.Endpoint;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;

@@ -1,17 +1,13 @@
 package io.zookit.takeover;
 
+import io.zookit.status.EnsembleConfig;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
-import io.zookit.status.EnsembleConfig;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +27,8 @@ record MemberIdentity(long self, EnsembleConfig config) {
      * @return empty if the data is not a membership
      */
     static Optional<MemberIdentity> of(long sessionId, String configuration) {
-        return EnsembleConfig.parse(configuration).map(config -> new MemberIdentity(config.idWithLowByte(sessionId >>> SERVER_SHIFT), config));
+        return EnsembleConfig.parse(configuration)
+                .map(config -> new MemberIdentity(config.idWithLowByte(sessionId >>> SERVER_SHIFT), config));
     }
 
     /** Returns whether the other members form a quorum without the reporting one. */

@@ -1,7 +1,7 @@
 package io.zookit.takeover;
 
-import io.zookit.wire.Endpoint;
 import io.zookit.takeover.Environment.Action;
+import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +117,9 @@ final class Takeover {
     }
 
     private static boolean hasGroups(Optional<MemberIdentity> membership) {
-        return membership.filter(members -> !members.config().groups().isEmpty()).isPresent();
+        return membership
+                .filter(members -> !members.config().groups().isEmpty())
+                .isPresent();
     }
 
     /**

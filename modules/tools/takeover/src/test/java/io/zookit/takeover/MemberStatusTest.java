@@ -1,12 +1,10 @@
 package io.zookit.takeover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberStatusTest {
@@ -40,5 +38,4 @@ class MemberStatusTest {
     void anythingElseIsNoService(String answer) {
         assertEquals(Optional.empty(), MemberStatus.parse(answer));
     }
-
 }

@@ -1,10 +1,10 @@
 package io.zookit.takeover;
 
-import io.zookit.wire.Endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +143,8 @@ class TakeoverTest {
 
     @Test
     void twoNamesOfOneMemberAreNotTwoMembers() {
-        MemberIdentity one = MemberIdentity.of(1L << 56 | 5, "server.1=a:1:2\nserver.2=b:1:2\n").orElseThrow();
+        MemberIdentity one = MemberIdentity.of(1L << 56 | 5, "server.1=a:1:2\nserver.2=b:1:2\n")
+                .orElseThrow();
         Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
         memberships.put(Endpoint.of("a"), Optional.of(one));
         memberships.put(Endpoint.of("a.example.org"), Optional.of(one));

@@ -1,8 +1,8 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.Membership;
-import io.zookit.wire.MembershipFormatException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

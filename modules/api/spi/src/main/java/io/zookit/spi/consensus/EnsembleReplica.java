@@ -2,6 +2,7 @@ package io.zookit.spi.consensus;
 
 import io.zookit.spi.storage.Storage;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The callbacks through which an ensemble consensus drives the local server (the replica), in addition to those of
@@ -157,6 +158,14 @@ public interface EnsembleReplica extends Replica {
      * this server's report contains attributes.
      */
     default void membersReported(List<MemberReport> members) {}
+
+    /**
+     * Returns the attributes that this server has until it calls {@link EnsembleConsensus#publishAttributes}. Call this
+     * before connecting to other members, which would otherwise see this server without attributes at first.
+     */
+    default Map<String, String> initialAttributes() {
+        return Map.of();
+    }
 
     /**
      * Reports that this server has started or joined an election.

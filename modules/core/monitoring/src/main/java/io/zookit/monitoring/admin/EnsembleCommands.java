@@ -1,14 +1,14 @@
 package io.zookit.monitoring.admin;
 
-import io.zookit.wire.MembershipText;
-import io.zookit.wire.Endpoint;
-import io.zookit.wire.ServerLine;
-import java.util.Collection;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.spi.metrics.CommandAnswer;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,9 +98,7 @@ final class EnsembleCommands {
     }
 
     private static Optional<ServerLine> member(CommandContext context, long id) {
-        return members(context).stream()
-                .filter(member -> member.id() == id)
-                .findFirst();
+        return members(context).stream().filter(member -> member.id() == id).findFirst();
     }
 
     private static Collection<ServerLine> members(CommandContext context) {
@@ -127,8 +125,7 @@ final class EnsembleCommands {
     /** Describes this server's own addresses. They are all reported as reachable, without a probe. */
     private static Map<String, @Nullable Object> addresses(List<Endpoint> addresses) {
         List<String> all = texts(addresses);
-        List<Integer> ports =
-                addresses.stream().map(Endpoint::port).distinct().toList();
+        List<Integer> ports = addresses.stream().map(Endpoint::port).distinct().toList();
         return new ResponseFields()
                 .put("empty", addresses.isEmpty())
                 .put("all_addresses", all)

@@ -21,6 +21,7 @@ import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,8 +110,13 @@ public final class DecodeStage {
                         connection,
                         command.with(bytes.slice(bytes.position() + LENGTH_BYTES, command.parameterBytes())));
             }
-            if (length < 0 || length > frameBytesMax) {
-                return tooLong(connection, length);
+            boolean oversized = length < 0 || length > frameBytesMax;
+            if (oversized && connection.usesExtendedMultiRead() && bytes.remaining() < LENGTH_BYTES + HEADER_BYTES) {
+                // The limit depends on the opcode.
+                return true;
+            }
+            if (oversized && !admitOversized(connection, bytes, length)) {
+                return false;
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
                 return true;
@@ -129,6 +135,9 @@ public final class DecodeStage {
                 paused.awaitSlot(connection, bytes.position() > start);
                 return false;
             }
+            if (oversized) {
+                paused.largeReads().release(connection);
+            }
             bytes.position(end);
         }
         return connection.phase() != Phase.CONNECTING && connection.phase() != Phase.ENDED;
@@ -142,6 +151,38 @@ public final class DecodeStage {
     /** Returns the pending four-letter commands, at most one per connection. They bypass the request ring. */
     public Queue<PendingCommand> pendingCommands() {
         return pendingCommands;
+    }
+
+    /** Returns whether a frame above {@code jute.maxbuffer} may be read now. Otherwise pauses or closes its connection. */
+    private boolean admitOversized(ClientConnection connection, ByteBuffer bytes, int length) {
+        if (length < 0
+                || !connection.usesExtendedMultiRead()
+                || bytes.getInt(bytes.position() + LENGTH_BYTES + Integer.BYTES) != OpCode.MULTI_READ.code()) {
+            return tooLong(connection, length);
+        }
+        int bytesMax = paused.largeReads().bytesMax(connection);
+        if (length > bytesMax) {
+            limits.exceeded(
+                    Limit.FRAME_BYTES,
+                    () -> connection.peer().remoteAddress() + " closed: it announced a multiRead of " + length
+                            + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
+            return refuse(connection, "a multiRead of " + length + " bytes");
+        }
+        return paused.largeReads().reserve(connection, length);
+    }
+
+    private @Nullable Operation<?> operation(ClientConnection connection, int code, int length) {
+        if (length <= frameBytesMax) {
+            return connection.usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
+        }
+        int readsMax = paused.largeReads().readsMax();
+        return operations.boundedMultiRead(
+                readsMax,
+                () -> limits.exceeded(
+                        Limit.FRAME_BYTES,
+                        () -> connection.peer().remoteAddress()
+                                + ": a multiRead was refused, because the free heap allows only " + readsMax
+                                + " reads in one request. Increase the heap"));
     }
 
     private boolean tooLong(ClientConnection connection, int length) {
@@ -202,8 +243,7 @@ public final class DecodeStage {
             authenticate(connection, xid, code, payload);
             return true;
         }
-        Operation<?> operation =
-                connection.usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
+        Operation<?> operation = operation(connection, code, payload.limit());
         Request request = operation == null
                 ? Request.unknown(xid, connection.readNanos())
                 : Request.decode(operation, xid, payload, connection.readNanos(), role.mayForward());

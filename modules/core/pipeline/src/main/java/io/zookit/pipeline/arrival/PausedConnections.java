@@ -24,10 +24,16 @@ public final class PausedConnections {
 
     private final Queue<ClientConnection> withSomeSlots = new ConcurrentLinkedQueue<>();
     private final Queue<Waiter> withoutMemory = new ConcurrentLinkedQueue<>();
+    private final LargeReadAdmission largeReads;
     private boolean starving;
 
     public PausedConnections(MemoryAccount memory) {
         this.memory = memory;
+        this.largeReads = new LargeReadAdmission(memory);
+    }
+
+    LargeReadAdmission largeReads() {
+        return largeReads;
     }
 
     void awaitSlot(ClientConnection connection, boolean gotSome) {
@@ -45,6 +51,7 @@ public final class PausedConnections {
     public void resume() {
         resumeAll(withoutSlot);
         resumeAll(withSomeSlots);
+        largeReads.admitWaiting().forEach(PausedConnections::resume);
         starving = false;
         if (!withoutMemory.isEmpty()) {
             resumeWithMemory();

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks which members of the ensemble have this server's protocol extensions.
  *
- * <p>A write that uses an extension requires that extension only on this server and on the leader. However, any member
- * could become the leader, so this server announces its extensions to new clients only if no member is known to lack
+ * <p>A write that uses an extension requires that extension only on this server and on the leader. However, any voter
+ * could become the leader, so this server announces its extensions to new clients only if no voter is known to lack
  * them. For a disconnected member, the last known state applies, and a member that has never connected is ignored. The
  * failure of a member therefore does not withdraw the announcement.
  *
@@ -66,14 +66,15 @@ public final class ExtensionSupport {
         members = reports;
         lacking.clear();
         for (MemberReport member : reports) {
-            if (!supports(member)
+            if (member.voter()
+                    && !supports(member)
                     && (member.connected() || !member.attributes().isEmpty() || before.contains(member.id()))) {
                 lacking.add(member.id());
             }
         }
         if (lacking.isEmpty() && !before.isEmpty()) {
             LOG.info(
-                    "All connected members now support the protocol extensions {}; announcing the extensions to clients",
+                    "All voters now support the protocol extensions {}; announcing the extensions to clients",
                     extensions.names());
         } else if (!lacking.equals(before)) {
             LOG.info(
@@ -89,7 +90,7 @@ public final class ExtensionSupport {
      */
     public boolean isLeaderCapable() {
         // The leader is always among the connected members, but cannot be identified until it has published its epoch.
-        // It is therefore also considered capable if no member lacks the extensions.
+        // It is therefore also considered capable if no voter lacks the extensions.
         return !role.forwards()
                 || (!members.isEmpty() && lacking.isEmpty())
                 || members.stream().anyMatch(member -> StatusAttributes.leads(member, role) && supports(member));

@@ -4,7 +4,7 @@ import io.zookit.spi.consensus.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
 /**
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 public final class MemberAttributes {
     private final Consumer<Map<String, String>> publisher;
-    private final Map<String, String> own = new TreeMap<>();
+    private final Map<String, String> own = new ConcurrentSkipListMap<>();
     private final List<Consumer<List<MemberReport>>> listeners = new ArrayList<>();
     private List<MemberReport> reports = List.of();
     private boolean started;
@@ -33,8 +33,13 @@ public final class MemberAttributes {
     /** Sets an attribute of this server. Each change is sent to every member, so attributes should change rarely. */
     public void put(String key, String value) {
         if (!value.equals(own.put(key, value)) && started) {
-            publisher.accept(Map.copyOf(own));
+            publisher.accept(own());
         }
+    }
+
+    /** Returns a copy of this server's attributes. Thread-safe. */
+    public Map<String, String> own() {
+        return Map.copyOf(own);
     }
 
     /** Returns whether this server has set an attribute. */
@@ -58,7 +63,7 @@ public final class MemberAttributes {
         if (!started) {
             started = true;
             if (!own.isEmpty()) {
-                publisher.accept(Map.copyOf(own));
+                publisher.accept(own());
             }
         }
         listeners.forEach(listener -> listener.accept(reports));

@@ -3,9 +3,9 @@ package io.zookit.pipeline.ensemble;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.consensus.MemberReport;
-import io.zookit.wire.Endpoint;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.PeerField;
+import io.zookit.wire.Endpoint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -329,7 +329,8 @@ public final class ResponseSequencer {
         boolean multi = request.code() == OpCode.MULTI_READ;
         ErrorCode allowed = multi ? limits.mayMultiRead(body.requests().size(), bytes, connection) : ErrorCode.OK;
         if (allowed != ErrorCode.OK
-                || bytes <= Math.max(OutboundBufferTracker.LARGE_BYTES, memory.responseBytesMax(multi))) {
+                || bytes <= OutboundBufferTracker.LARGE_BYTES
+                || bytes <= memory.responseBytesMax(multi && !request.buildsInPieces())) {
             return allowed;
         }
         limits.listener()
