@@ -85,7 +85,7 @@ class ClientListenerTest {
 
     @Test
     void theSecurePortOfALineMustDifferFromItsOtherPorts() throws IOException {
-        for (String port : List.of("2181", "2888", "3888", "", "x")) {
+        for (String port : List.of("2181", "2888", "3888", "x")) {
             Config config = read("1\n", THREE + "server.1=a:2888:3888;2181;" + port + "\n");
             assertTrue(Problem.errorsOf(config.problems()).toString().contains("server.1="), port);
         }

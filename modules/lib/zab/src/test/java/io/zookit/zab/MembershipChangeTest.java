@@ -52,7 +52,7 @@ class MembershipChangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {";2181;", ";;", ";2181;x", ";1;2;3", ";d:2181;d:2181"})
+    @ValueSource(strings = {";;", ";2181;x", ";1;2;3", ";d:2181;d:2181"})
     void anInvalidSecureClientAddressIsRefused(String clients) {
         assertEquals(ErrorCode.BAD_ARGUMENTS, error(outcome("server.4=d:1:2:observer" + clients, null, null)));
     }

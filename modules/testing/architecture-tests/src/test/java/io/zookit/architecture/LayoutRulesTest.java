@@ -47,7 +47,7 @@ class LayoutRulesTest {
                             "org.slf4j")),
             Map.entry("tls", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("sasl", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
-            Map.entry("status", Set.of("io.zookit.model", "io.zookit.wire")),
+            Map.entry("status", Set.of("io.zookit.model")),
             Map.entry("tree", Set.of("io.zookit.model")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
@@ -55,7 +55,7 @@ class LayoutRulesTest {
             Map.entry(
                     "ensemble",
                     Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.zab", "org.slf4j")),
-            Map.entry("config", Set.of("io.zookit.wire")),
+            Map.entry("config", Set.of()),
             Map.entry("kernel", Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.config", "org.slf4j")),
             Map.entry(
                     "operation",
@@ -118,7 +118,7 @@ class LayoutRulesTest {
                             "io.zookit.client",
                             "info.picocli")),
             Map.entry("launchers", Set.of("io.zookit.cli", "io.zookit.config", "io.zookit.server", "io.zookit.shell")),
-            Map.entry("takeover", Set.of("io.zookit.client", "io.zookit.status", "info.picocli")),
+            Map.entry("takeover", Set.of("io.zookit.client", "info.picocli")),
             Map.entry("client", Set.of("io.zookit.model", "io.zookit.wire", "org.slf4j")),
             Map.entry("backup", Set.of("io.zookit.client", "io.zookit.model", "io.zookit.wire")),
             Map.entry("recipes", Set.of("io.zookit.client")),
