@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MixedScenariosIT {
     private static final int LEDGER_CLIENTS = 3;
     private static final int LEADERS_MAX = 12;
+    private static final int SYNC_ROUNDS = 300;
 
     @ParameterizedTest
     @CsvSource({"BUILD, APACHE", "APACHE, BUILD"})
@@ -213,6 +214,33 @@ class MixedScenariosIT {
             assertEquals("observer", third.mode());
             run.addLedger(third.connectString(), 1);
             run.execute(FaultStep.untilProgress(new Fault(Kind.KILL, Target.OBSERVER)));
+        });
+    }
+
+    /** An Apache member hangs if a commit overtakes the response to an earlier sync. */
+    @Test
+    void apacheLearnersCompleteSyncsBetweenPipelinedWrites(TestInfo test) throws Exception {
+        List<MemberPlan> members = List.of(
+                MemberPlan.voter(BUILD),
+                MemberPlan.voter(BUILD),
+                MemberPlan.voter(APACHE),
+                MemberPlan.observer(APACHE));
+        FaultSuite.runScenario(test, FaultSchedule.of(members), run -> {
+            run.startMembers(1, 2);
+            for (int id : List.of(3, 4)) {
+                try (Client client = Client.connect(run.ensemble().member(id).connectString())) {
+                    String path = "/synced-at-" + id;
+                    create(client, path, CreateMode.PERSISTENT);
+                    for (int round = 0; round < SYNC_ROUNDS; round++) {
+                        client.zk().setData(path, null, 2 * round, (code, at, context, stat) -> {}, null);
+                        client.zk().sync(path, (code, at, context) -> {}, null);
+                        assertEquals(
+                                2 * round + 2,
+                                client.zk().setData(path, null, -1).getVersion());
+                    }
+                }
+            }
+            run.startClients();
         });
     }
 

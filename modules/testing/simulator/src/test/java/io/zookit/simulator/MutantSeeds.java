@@ -107,6 +107,7 @@ public final class MutantSeeds {
                     CUMULATIVE_ACK_TO_APACHE,
                     REJECTED_REVALIDATION_OVERTAKES -> deployment.isMixed();
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
+            case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;
             case APPLY_WAITS_FOR_THE_LOCAL_DISK -> fault == SingleFault.LEADER_DISK_STALLS;
             case STUCK_LOG_CALLED_ALIVE -> fault == SingleFault.LEADER_DISK_STALLS && Ensemble.hasSmallHistory(options);
             case SYNC_WITHOUT_A_QUORUM -> fault == SingleFault.LEADER_REPLACED_UNAWARE;

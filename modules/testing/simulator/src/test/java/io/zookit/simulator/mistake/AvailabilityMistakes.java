@@ -28,6 +28,9 @@ public final class AvailabilityMistakes {
                             "if (find(sessionId) == null) { consensus.revalidated(learner, sessionId, false); return; }\n"
                                     + "boolean accepted = transfer(learner, sessionId, timeoutMillis);")),
             mutant(
+                    Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
+                    new Edit(PIPELINE, "LeaderRequestHandler", "accepted && !proposals.queue().isEmpty()", "false")),
+            mutant(
                     Mutant.CLIENT_XID_FORWARDED_WITHOUT_FENCING,
                     new Edit(PIPELINE, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
             mutant(

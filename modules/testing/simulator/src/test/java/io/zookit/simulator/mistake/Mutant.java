@@ -206,6 +206,8 @@ public enum Mutant {
     CUMULATIVE_ACK_TO_APACHE,
     /** A leader rejects an unknown session ahead of its responses to earlier revalidations. */
     REJECTED_REVALIDATION_OVERTAKES,
+    /** A learner attaches a resumed connection before it applies the move, which then closes that connection. */
+    RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
     /** Under an Apache leader, a write is matched with a transaction of another connection that used the same xid. */
     CLIENT_XID_FORWARDED_WITHOUT_FENCING,
     /** A member applies a committed transaction only once its own disk has it. */
