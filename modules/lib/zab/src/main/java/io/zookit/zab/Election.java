@@ -48,6 +48,9 @@ final class Election {
     /** The {@link HistoryOrigin} that each voter with committed data has reported, including unknown origins. */
     private final Map<Long, Long> origins = new TreeMap<>();
 
+    /** The voters whose last notification had no origin. */
+    private final Set<Long> withoutOrigin = new TreeSet<>();
+
     /** The first client write that each voter in {@code origins} has reported. */
     private final Map<Long, FirstWrite> firstWrites = new TreeMap<>();
 
@@ -130,13 +133,22 @@ final class Election {
         byte[] configText = received.config();
         firstWrites.remove(serverId);
         epochs.remove(serverId);
+        withoutOrigin.remove(serverId);
         if (!HistoryOrigin.isPresent(configText)) {
             origins.remove(serverId);
+            if (core.isVoter(serverId)) {
+                withoutOrigin.add(serverId);
+            }
         } else if (core.isVoter(serverId)) {
             origins.put(serverId, HistoryOrigin.in(configText));
             firstWrites.put(serverId, FirstWrite.in(configText));
             epochs.put(serverId, received.peerEpoch());
         }
+    }
+
+    /** Returns whether a voter's last notification had no origin, like every notification of Apache ZooKeeper. */
+    boolean reportsNoOrigin(long serverId) {
+        return withoutOrigin.contains(serverId);
     }
 
     /** Returns whether a voter has reported that its history contains a committed transaction. */

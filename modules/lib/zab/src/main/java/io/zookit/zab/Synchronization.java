@@ -84,10 +84,10 @@ final class Synchronization {
     /**
      * Sends the stored snapshot, however old, to a diverged voter that the quorum may need. The snapshot may lack
      * transactions that the voter has acknowledged. That is safe, because a quorum without this voter has started a
-     * later epoch with them. A voter that reports committed data runs Zookit, and is truncated instead.
+     * later epoch with them. A voter that reports an origin runs Zookit, and is truncated instead.
      */
     private boolean offerStoredSnapshot(Learner learner) {
-        if (core.election.hasCommitted(learner.serverId())
+        if (!core.election.reportsNoOrigin(learner.serverId())
                 || !core.snapshotOffers.tryOffer(learner.serverId(), learner.lastZxid())) {
             return false;
         }
