@@ -28,6 +28,7 @@
         <module>modules/lib/ensemble</module>
         <module>modules/lib/disk</module>
         <module>modules/lib/snapshot</module>
+        <module>modules/lib/subtree</module>
         <module>modules/lib/history</module>
         <module>modules/lib/tls</module>
         <module>modules/lib/sasl</module>
@@ -343,6 +344,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-status</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-subtree</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -667,7 +673,7 @@
                     KeyMatrixTest, KeyFormsTest, netty/SecureConnectionTest, UnixSocketTest,
                     StorageFilesTest, StorageFilesContractTest,
                     EnsembleOnDiskTest, SecureLinksTest,
-                    server/LocalSessionsTest, BlockingPluginsTest, SettingFilesTest
+                    server/LocalSessionsTest, BlockingPluginsTest, SettingFilesTest, RecoveryModelTest
                 </zookit.excludedTests>
                 <!-- Any other integration test runs only in the full tier. -->
                 <zookit.includedITs>

@@ -18,10 +18,15 @@
     </properties>
 
     <dependencies>
-        <!-- Provided by the server, whose pipeline uses the same encoding. -->
+        <!-- Provided by the server, which uses the same two libraries. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
             <scope>provided</scope>
         </dependency>
         <!-- A server for the tests, and its dependencies. -->

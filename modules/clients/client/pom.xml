@@ -23,6 +23,10 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
+        </dependency>
         <!-- For TLS connections and SASL logins. -->
         <dependency>
             <groupId>io.zookit</groupId>

@@ -118,6 +118,10 @@
             <artifactId>zookit-wire</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
+        </dependency>
+        <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
             <scope>test</scope>

@@ -23,5 +23,9 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
+        </dependency>
     </dependencies>
 </project>

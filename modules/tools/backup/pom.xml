@@ -24,6 +24,10 @@
             <artifactId>zookit-wire</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-nop</artifactId>
             <version>${slf4j.version}</version>

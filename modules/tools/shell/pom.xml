@@ -28,6 +28,10 @@
             <artifactId>zookit-wire</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>

@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // Some modules named here may be compiled after this one.
 module io.zookit.client {
     requires transitive io.zookit.model;
+    requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;
     // Optional: a process that loads plugins omits these two, and tools that use TLS or SASL add them.
@@ -10,4 +11,7 @@ module io.zookit.client {
     requires static org.jspecify;
 
     exports io.zookit.client;
+    exports io.zookit.client.subtree to
+            io.zookit.backup,
+            io.zookit.shell;
 }

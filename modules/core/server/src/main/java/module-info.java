@@ -8,6 +8,7 @@ module io.zookit.server {
     requires io.zookit.session;
     requires io.zookit.spi;
     requires io.zookit.status;
+    requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;
     requires java.management;

@@ -7,6 +7,7 @@ module io.zookit.cli {
     requires io.zookit.server;
     requires io.zookit.status;
     requires io.zookit.tree;
+    requires io.zookit.subtree;
     requires io.zookit.wire;
     requires info.picocli;
     requires static org.jspecify;

@@ -2,6 +2,7 @@
 module io.zookit.shell {
     requires io.zookit.client;
     requires io.zookit.tree;
+    requires io.zookit.subtree;
     requires io.zookit.wire;
     requires static info.picocli;
     requires static org.jline.reader;

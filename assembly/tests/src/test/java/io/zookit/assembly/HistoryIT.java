@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -317,7 +318,8 @@ class HistoryIT {
             Map<String, String> before = describe(zk, true);
             long zxid = zk.exists("/app", false).getMzxid();
             ZKUtil.deleteRecursive(zk, "/app");
-            for (String route : List.of("range", "changes?path=/app", "znodes?path=/app", "undelete?path=/app")) {
+            for (String route : List.of(
+                    "range", "deletions?path=/", "changes?path=/app", "znodes?path=/app", "undelete?path=/app")) {
                 String method = route.startsWith("undelete") ? "POST" : "GET";
                 http(401, port, method, route, "");
                 http(403, port, method, route, "digest someone:else");
@@ -342,6 +344,57 @@ class HistoryIT {
             before.remove("/app");
             after.remove("/app");
             assertSameZnodes(before, after);
+        }
+    }
+
+    @Test
+    void aStalledMemberRefusesToUndeleteAndADrainedOneWorks() throws Exception {
+        assumeTrue(SlowDisk.isAvailable(), SlowDisk.MISSING);
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
+                .with("DigestAuthenticationProvider.superDigest="
+                        + DigestAuthenticationProvider.generateDigest(Znodes.USER))) {
+            SlowDisk disk = SlowDisk.install(directory, ensemble.members());
+            ensemble.start(1);
+            ensemble.start(2);
+            ensemble.awaitAll();
+            int port = Server.freePort();
+            ensemble.start(3, "admin.enableServer=true", "admin.serverPort=" + port);
+            ensemble.awaitAll();
+            Member member = ensemble.member(3);
+            try (Client client = ensemble.clientWithout(member)) {
+                ZooKeeper zk = client.zk();
+                zk.delete(zk.create("/app", Client.bytes("older"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT), -1);
+                tool(0, "undelete", "/app", "--data", member.configuration(), "--dry-run");
+                disk.setSyncMillis(member, SlowDisk.STALLED_MILLIS);
+                zk.create("/stalls-the-log", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                member.awaitStored("/stalls-the-log");
+                zk.delete(zk.create("/app", Client.bytes("newer"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT), -1);
+
+                http(503, port, "POST", "undelete?path=/app&dryRun=false", ADMIN);
+                String refused = tool(
+                        1,
+                        "undelete",
+                        "/app",
+                        "--data",
+                        member.configuration(),
+                        "--server",
+                        ensemble.connectString(),
+                        "--yes");
+                assertTrue(refused.contains("lacks newer changes"), refused);
+                assertNull(zk.exists("/app", false));
+
+                disk.setSyncMillis(member, SlowDisk.NORMAL_MILLIS);
+                Waiting.until(
+                        () -> ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+                                        .exitCode()
+                                == 0,
+                        ensemble::text);
+                tool(0, "drain", ensemble.connectString(), 3);
+                assertTrue(http(200, port, "POST", "undelete?path=/app", ADMIN).contains("\"complete\" : true"));
+                tool(0, "undelete", "/app", "--data", member.configuration(), "--yes");
+                zk.sync("/");
+                assertEquals("newer", Client.text(zk.getData("/app", false, null)));
+            }
         }
     }
 }

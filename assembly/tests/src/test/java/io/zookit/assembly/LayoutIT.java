@@ -56,6 +56,7 @@ class LayoutIT {
                         "io.zookit.shell",
                         "io.zookit.spi",
                         "io.zookit.status",
+                        "io.zookit.subtree",
                         "io.zookit.takeover",
                         "io.zookit.tls",
                         "io.zookit.tree",

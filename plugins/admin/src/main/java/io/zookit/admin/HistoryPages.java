@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class HistoryPages implements PluginPages {
     private static final String PATH = "/history";
     private static final String UNDELETE = PATH + "/undelete";
-    private static final List<String> ROUTES = List.of(PATH + "/range", PATH + "/changes", PATH + "/znodes", UNDELETE);
+    private static final List<String> ROUTES =
+            List.of(PATH + "/range", PATH + "/changes", PATH + "/deletions", PATH + "/znodes", UNDELETE);
 
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
@@ -115,6 +116,7 @@ final class HistoryPages implements PluginPages {
                 switch (request.path().substring(PATH.length())) {
                     case "/range" -> history.range();
                     case "/changes" -> history.changes(parameters);
+                    case "/deletions" -> history.deletions(parameters);
                     case "/znodes" -> history.znodes(parameters);
                     default -> history.undelete(parameters, caller.client(), caller.scheme(), caller.credentials());
                 };

@@ -1,9 +1,9 @@
 package io.zookit.console;
 
-import io.zookit.console.ServerSession.Answer;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
-import io.zookit.wire.JuteReader;
+import io.zookit.subtree.Response;
+import io.zookit.subtree.ZnodeRequest;
 
 /** Deletes a subtree in one transaction with ClickHouse Keeper's recursive remove, which the {@code protocol-keeper} plugin provides. */
 final class AtomicDeletion {
@@ -25,15 +25,13 @@ final class AtomicDeletion {
         if (!isAnnounced(znodes)) {
             return false;
         }
-        Answer response = znodes.attempt(ZnodeRequest.deleteSubtree(top, version, znodesMax));
-        int error = response.error() == ErrorCode.OK.code() ? firstError(response.body()) : response.error();
-        if (error == ErrorCode.NO_AUTH.code()
-                || error == ErrorCode.NOT_EMPTY.code()
-                || error == ErrorCode.BAD_ARGUMENTS.code()) {
-            return false;
-        }
-        Znodes.check(new Answer(error, response.zxid(), response.body()), top);
-        return true;
+        Response response = znodes.attempt(ZnodeRequest.deleteSubtree(top, version, znodesMax));
+        ErrorCode error = response.readMultiError();
+        return switch (error) {
+            case OK -> true;
+            case NO_AUTH, NOT_EMPTY, BAD_ARGUMENTS -> false;
+            default -> throw RefusedException.of(error, ResponseLimits.abbreviate(top));
+        };
     }
 
     /**
@@ -41,7 +39,7 @@ final class AtomicDeletion {
      * server withdraws the flags when a member without the plugin joins the ensemble.
      */
     private static boolean isAnnounced(Znodes znodes) {
-        Answer response = znodes.attempt(ZnodeRequest.read(OpCode.GET_DATA, FLAGS_PATH));
+        Response response = znodes.attempt(ZnodeRequest.read(OpCode.GET_DATA, FLAGS_PATH));
         if (response.error() != ErrorCode.OK.code()) {
             return false;
         }
@@ -52,21 +50,5 @@ final class AtomicDeletion {
                 && flags != null
                 && flags.length > 0
                 && (flags[0] & REMOVE_RECURSIVE_MASK) != 0;
-    }
-
-    /**
-     * Returns the error code of the operation that aborted a multi, or 0 if the multi succeeded. The parser relies on
-     * the fact that successful check and remove results consist of a header only.
-     */
-    private static int firstError(JuteReader results) {
-        while (true) {
-            int type = results.readInt();
-            boolean done = results.readBoolean();
-            results.readInt();
-            int error = !done && type == OpCode.ERROR.code() ? results.readInt() : ErrorCode.OK.code();
-            if (done || error != ErrorCode.OK.code()) {
-                return error;
-            }
-        }
     }
 }

@@ -5,6 +5,8 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.InProcessClient;
+import io.zookit.subtree.ZnodeRequest;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +47,7 @@ final class ChildPages {
             this.pzxid = pzxid;
             this.all = all;
             this.bytes = Arrays.stream(all)
-                    .mapToLong(name -> Znodes.NAME_BYTES + name.length())
+                    .mapToLong(name -> InProcessClient.NAME_BYTES + name.length())
                     .sum();
             this.number = bytes > ResponseLimits.BUFFER_BYTES ? all.length : Arrays.hashCode(all);
         }

@@ -5,6 +5,8 @@ import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.WatchedServer;
+import io.zookit.subtree.MemoryLimitException;
+import io.zookit.subtree.SubtreeException;
 import io.zookit.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -71,6 +73,13 @@ final class ConsolePages implements AutoCloseable {
             return secured(found(request));
         } catch (RefusedException refused) {
             return secured(failure(refused.status(), refused.getMessage()));
+        } catch (SubtreeException rejected) {
+            RefusedException refused = RefusedException.of(rejected.code(), ResponseLimits.abbreviate(rejected.path()));
+            return secured(failure(refused.status(), refused.getMessage()));
+        } catch (MemoryLimitException tooLarge) {
+            return secured(failure(
+                    RefusedException.TOO_LARGE,
+                    ResponseLimits.abbreviate(tooLarge.subject()) + " exceed the console's limit; use zkCli.sh"));
         } catch (ServerBusyException busy) {
             return secured(failure(RefusedException.UNAVAILABLE, busy.getMessage()));
         }

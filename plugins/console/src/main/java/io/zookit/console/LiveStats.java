@@ -4,6 +4,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.ZnodeRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
+import io.zookit.subtree.ZnodeRequest;
 import io.zookit.wire.JuteReader;
 import java.util.Arrays;
 import java.util.Base64;
@@ -57,7 +58,9 @@ final class QueryHandler {
                 json(Map.of("count", visitors.reader(request).znodes().subtreeSize(path(parameters))));
             case "search" -> bulk(visitors.reader(request), visitor -> search(visitor, parameters));
             case "export" -> bulk(visitors.reader(request), visitor -> export(visitor, parameters));
-            case "history" -> history.changes(visitors.reader(request), request);
+            case "history" -> history.query("changes", visitors.reader(request), request);
+            case "deletions" -> history.query("deletions", visitors.reader(request), request);
+            case "earlier" -> history.query("znodes", visitors.reader(request), request);
             case "sessions" -> json(tables.sessions(filter));
             case "watches" -> bulk.run(() -> json(tables.watches(filter)));
             case "status" -> json(tables.status());

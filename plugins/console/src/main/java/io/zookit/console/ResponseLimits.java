@@ -12,6 +12,9 @@ final class ResponseLimits {
      */
     static final long BUFFER_BYTES = Math.max(2 << 20, Runtime.getRuntime().maxMemory() / 16);
 
+    /** The memory limit for the names that a traversal has yet to visit. */
+    static final long NAMES_BYTES = 2 * BUFFER_BYTES;
+
     private ResponseLimits() {}
 
     /** Truncates text to {@link #NAME_CHARS}, and appends its real length if it was longer. */

@@ -1,9 +1,9 @@
 package io.zookit.console;
 
-import io.zookit.console.ServerSession.Answer;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.Response;
 import io.zookit.wire.JuteReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -151,7 +151,7 @@ final class Search implements Traversal {
     private long searchData(List<String> paths, List<String> found) {
         long bytes = 0;
         int at = 0;
-        for (Answer answer : znodes.sendAll(OpCode.GET_DATA, paths)) {
+        for (Response answer : znodes.sendAll(OpCode.GET_DATA, paths)) {
             String path = paths.get(at++);
             byte[] data = isThere(answer, path) ? answer.body().readBuffer() : null;
             if (data != null) {
@@ -166,7 +166,7 @@ final class Search implements Traversal {
 
     private void goDown(List<Visit> visits, List<String> paths) {
         int at = 0;
-        for (Answer answer : znodes.sendAll(OpCode.GET_CHILDREN, paths)) {
+        for (Response answer : znodes.sendAll(OpCode.GET_CHILDREN, paths)) {
             Visit visit = visits.get(at++);
             if (isThere(answer, visit.path())) {
                 Level below = new Level(visit.link(), answer.body());
@@ -188,7 +188,7 @@ final class Search implements Traversal {
     }
 
     /** Returns whether a znode could be read. It may have been deleted since it was listed, or be hidden by its ACL. */
-    private static boolean isThere(Answer answer, String path) {
+    private static boolean isThere(Response answer, String path) {
         if (answer.error() == ErrorCode.OK.code()) {
             return true;
         }

@@ -1,6 +1,5 @@
 package io.zookit.console;
 
-import io.zookit.console.ServerSession.Answer;
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
@@ -9,6 +8,9 @@ import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
 import io.zookit.model.SubtreeFormat;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.PendingNames;
+import io.zookit.subtree.Response;
+import io.zookit.subtree.ZnodeRequest;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class SubtreeExport implements Traversal {
     private final Znodes znodes;
     private final String top;
     // All guarded by this.
-    private final PendingNames pending = new PendingNames();
+    private final PendingNames pending = new PendingNames(ResponseLimits.NAMES_BYTES);
     private int batch = 1;
     private long exported;
     private long ephemerals;
@@ -66,8 +68,8 @@ final class SubtreeExport implements Traversal {
      */
     private int exportBatch(StringBuilder text) {
         List<String> paths = pending.peek(batch);
-        Iterator<Answer> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
-        Iterator<Answer> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
+        Iterator<Response> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
+        Iterator<Response> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
         int visited = 0;
         for (String path : paths) {
             pending.pop();
@@ -82,7 +84,7 @@ final class SubtreeExport implements Traversal {
     }
 
     /** Appends the export line for a znode and queues its children. Returns whether any children were queued. */
-    private boolean export(String path, Answer value, Answer acl, StringBuilder text) {
+    private boolean export(String path, Response value, Response acl, StringBuilder text) {
         boolean missing = value.error() == ErrorCode.NO_NODE.code() || acl.error() == ErrorCode.NO_NODE.code();
         if (!path.equals(top) && (missing || path.equals(ZnodePath.ZOOKEEPER))) {
             return false;
@@ -100,7 +102,7 @@ final class SubtreeExport implements Traversal {
         if (stat.numChildren() == 0) {
             return false;
         }
-        Answer children = znodes.attempt(ZnodeRequest.read(OpCode.GET_CHILDREN, path));
+        Response children = znodes.attempt(ZnodeRequest.read(OpCode.GET_CHILDREN, path));
         if (children.error() != ErrorCode.NO_NODE.code()) {
             pending.pushChildren(path, Znodes.childNames(Znodes.check(children, path), path));
         }

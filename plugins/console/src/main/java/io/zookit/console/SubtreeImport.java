@@ -1,22 +1,21 @@
 package io.zookit.console;
 
-import io.zookit.console.ServerSession.Answer;
-import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
-import io.zookit.model.OpCode;
-import io.zookit.model.SequenceNumbers;
-import io.zookit.model.Stat;
 import io.zookit.model.SubtreeFormat;
 import io.zookit.model.SubtreeFormat.Entry;
 import io.zookit.model.ZnodePath;
-import io.zookit.wire.JuteReader;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.Baseline;
+import io.zookit.subtree.CounterAdvance;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SavedZnode;
+import io.zookit.subtree.SubtreeWriter;
+import io.zookit.subtree.WriteOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /**
  * Imports one part of a file in {@link SubtreeFormat}. The browser splits the file into parts, each consisting of the
@@ -28,9 +27,8 @@ final class SubtreeImport {
     static final int PART_BYTES_MAX = 2 << 20;
     static final int PART_LINES_MAX = 2_000;
 
-    private static final int BATCH = 64;
-    /** The type in the first header of a multi response if the multi has failed. */
-    private static final int MULTI_FAILED = -1;
+    /** The number of temporary children with which one request may raise sequence counters. */
+    private static final int COUNTER_BUDGET = 10_000;
 
     /** The action that a request performs on its part of the import. */
     enum Step {
@@ -55,10 +53,8 @@ final class SubtreeImport {
     private final Znodes znodes;
     private final String top;
     private final boolean withAcl;
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<SavedZnode> entries = new ArrayList<>();
     private long pathChars;
-    private int missing;
-    private int different;
 
     /**
      * Parses and validates a part.
@@ -92,7 +88,7 @@ final class SubtreeImport {
         }
     }
 
-    private Entry parse(String line, int version, long number) {
+    private SavedZnode parse(String line, int version, long number) {
         Entry entry;
         try {
             entry = SubtreeFormat.parse(line, version);
@@ -112,12 +108,12 @@ final class SubtreeImport {
         if (withAcl && entry.acl().isEmpty()) {
             throw invalidLine(number, "has no ACL");
         }
-        if (withAcl && entry.acl().stream().anyMatch(Znodes::isMasked)) {
+        if (withAcl && entry.acl().stream().anyMatch(SavedZnode::isMasked)) {
             throw invalidLine(
                     number,
                     "has an ACL with a hidden password hash; export as a user with the ADMIN permission, or import without ACLs");
         }
-        return entry;
+        return SavedZnode.persistent(path(entry.place()), entry.data(), entry.acl(), entry.counter());
     }
 
     private static RefusedException invalidLine(long number, String problem) {
@@ -131,113 +127,46 @@ final class SubtreeImport {
         return top.equals(ZnodePath.ROOT) ? place : top + place;
     }
 
-    /**
-     * Runs a step. Every step except {@link Step#COUNTERS} returns three counts: the znodes that are missing from the
-     * tree, those that differ from the file, and those that are identical.
-     */
+    /** Runs a step, and returns its counts. */
     Map<String, Object> run(Step step) {
         if (step == Step.COUNTERS) {
-            return raiseCounters();
+            CounterAdvance counters = CounterAdvance.afterRestore(znodes.session(), COUNTER_BUDGET);
+            entries.forEach(counters::add);
+            counters.finish();
+            return Map.of("refused", counters.failures());
         }
-        for (List<Entry> batch : batches(entries)) {
-            List<ZnodeRequest> requests = plan(batch, step == Step.REPLACE);
-            if (step != Step.COMPARE) {
-                List<Answer> answers = znodes.attemptAll(requests);
-                for (int i = 0; i < requests.size(); i++) {
-                    Znodes.check(answers.get(i), requests.get(i));
-                }
-            }
+        Report report = new Report();
+        WriteOptions.Mode mode = step == Step.CREATE ? WriteOptions.Mode.CREATE_MISSING : WriteOptions.Mode.OVERWRITE;
+        SubtreeWriter writer = new SubtreeWriter(
+                znodes.session(),
+                new WriteOptions(mode, withAcl, 0, step == Step.COMPARE),
+                Baseline.whenRead(),
+                report);
+        entries.forEach(writer::write);
+        writer.flush();
+        if (step != Step.COMPARE && report.firstFailure().isPresent()) {
+            throw refusal(report.firstFailure().get(), report);
         }
-        return Map.of("missing", missing, "different", different, "identical", entries.size() - missing - different);
+        long identical = report.count(Action.KEEP);
+        return Map.of(
+                "missing",
+                report.missing(),
+                "different",
+                report.total() - report.missing() - identical,
+                "identical",
+                identical,
+                "overwritten",
+                report.count(Action.UPDATE),
+                "unwritable",
+                report.count(Action.DENIED) + report.count(Action.REJECTED) + report.count(Action.SKIP));
     }
 
-    /**
-     * Compares a batch of entries with the tree, counts the differences, and returns the write requests that make the
-     * tree match the file.
-     */
-    private List<ZnodeRequest> plan(List<Entry> batch, boolean replace) {
-        List<String> paths = batch.stream().map(entry -> path(entry.place())).toList();
-        Iterator<Answer> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
-        Iterator<Answer> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
-        List<ZnodeRequest> requests = new ArrayList<>();
-        for (int i = 0; i < batch.size(); i++) {
-            Entry entry = batch.get(i);
-            String path = paths.get(i);
-            Answer value = values.next();
-            Answer acl = acls.next();
-            if (value.error() == ErrorCode.NO_NODE.code()) {
-                missing++;
-                requests.add(ZnodeRequest.create(path, entry.data(), withAcl ? entry.acl() : Acl.OPEN_UNSAFE));
-                continue;
-            }
-            JuteReader live = Znodes.check(value, path);
-            boolean sameData = Arrays.equals(live.readBuffer(), entry.data());
-            Stat stat = live.readStat();
-            boolean sameAcl = !withAcl || Znodes.check(acl, path).readAcls().equals(entry.acl());
-            different += sameData && sameAcl ? 0 : 1;
-            if (replace && !sameData) {
-                requests.add(ZnodeRequest.setData(path, entry.data(), stat.version()));
-            }
-            if (replace && !sameAcl) {
-                requests.add(ZnodeRequest.setAcl(path, entry.acl(), stat.aversion()));
-            }
-        }
-        return requests;
-    }
-
-    /**
-     * Raises each znode's sequence counter so that it is at least the exported value and exceeds the sequence numbers
-     * of the imported children.
-     *
-     * @return the number of counters that the server refused to raise, in the field {@code refused}
-     */
-    private Map<String, Object> raiseCounters() {
-        String temporaryName = "zookit-import-" + UUID.randomUUID();
-        long refused = 0;
-        for (List<Map.Entry<String, Integer>> batch :
-                batches(List.copyOf(wantedCounters().entrySet()))) {
-            Iterator<Answer> stats = znodes.sendAll(
-                            OpCode.EXISTS, batch.stream().map(Map.Entry::getKey).toList())
-                    .iterator();
-            List<ZnodeRequest> requests = new ArrayList<>();
-            for (Map.Entry<String, Integer> wanted : batch) {
-                Answer stat = stats.next();
-                if (stat.error() != ErrorCode.OK.code()
-                        || SequenceNumbers.counter(stat.body().readStat()) < wanted.getValue()) {
-                    requests.add(ZnodeRequest.raiseCounter(wanted.getKey(), wanted.getValue(), temporaryName));
-                }
-            }
-            refused += znodes.attemptAll(requests).stream()
-                    .filter(answer -> answer.error() != ErrorCode.OK.code()
-                            || answer.body().readInt() == MULTI_FAILED)
-                    .count();
-        }
-        return Map.of("refused", refused);
-    }
-
-    private Map<String, Integer> wantedCounters() {
-        Map<String, Integer> wanted = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            String path = path(entry.place());
-            if (entry.counter() > 0) {
-                wanted.merge(path, entry.counter(), Math::max);
-            }
-            if (!path.equals(ZnodePath.ROOT)) {
-                String parent = ZnodePath.parent(path);
-                int above = SequenceNumbers.counterAbove(path, wanted.getOrDefault(parent, 0));
-                if (above > 0) {
-                    wanted.merge(parent, above, Math::max);
-                }
-            }
-        }
-        return wanted;
-    }
-
-    private static <T> List<List<T>> batches(List<T> all) {
-        List<List<T>> batches = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += BATCH) {
-            batches.add(all.subList(from, Math.min(all.size(), from + BATCH)));
-        }
-        return batches;
+    private static RefusedException refusal(Report.Failure failure, Report report) {
+        boolean lacksParent = failure.code() == ErrorCode.NO_NODE && report.count(Action.SKIP) > 0;
+        String path = ResponseLimits.abbreviate(lacksParent ? ZnodePath.parent(failure.path()) : failure.path());
+        RefusedException cause = RefusedException.of(
+                failure.code(), failure.code() == ErrorCode.NO_AUTH ? path + " or of its parent" : path);
+        return new RefusedException(
+                cause.status(), cause.getMessage() + "; the import is incomplete, and can be repeated");
     }
 }

@@ -9,6 +9,8 @@ import io.zookit.model.Stat;
 import io.zookit.model.SubtreeFormat;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
+import io.zookit.subtree.SavedZnode;
+import io.zookit.subtree.ZnodeRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -82,8 +84,8 @@ final class UpdateHandler {
     private static PageAnswer setData(Znodes znodes, PageRequest request) {
         String path = QueryHandler.path(request.parameters());
         int version = version(request.parameters());
-        Stat stat = znodes.execute(ZnodeRequest.setData(path, body(request, VALUE_BYTES_MAX), version))
-                .readStat();
+        byte[] data = request.parameters().containsKey("noData") ? null : body(request, VALUE_BYTES_MAX);
+        Stat stat = znodes.execute(ZnodeRequest.setData(path, data, version)).readStat();
         return json(Map.of("version", stat.version()));
     }
 
@@ -112,7 +114,7 @@ final class UpdateHandler {
         } catch (IllegalArgumentException invalid) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "invalid ACL entry: " + invalid.getMessage());
         }
-        if (Znodes.isMasked(entry)) {
+        if (SavedZnode.isMasked(entry)) {
             throw new RefusedException(
                     RefusedException.BAD_REQUEST,
                     "the server has hidden a password hash in this ACL; editing it requires the ADMIN permission");
@@ -125,7 +127,7 @@ final class UpdateHandler {
         int version = version(parameters);
         if (parameters.containsKey("count")) {
             int confirmed = QueryHandler.number(parameters, "count", 1);
-            return json(bulk.run(() -> SubtreeDeletion.step(znodes, path, version, confirmed)));
+            return json(bulk.run(() -> DeleteHandler.step(znodes, path, version, confirmed)));
         }
         znodes.execute(ZnodeRequest.delete(path, version));
         return json(Map.of("path", path));

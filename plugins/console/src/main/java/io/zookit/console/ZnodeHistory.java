@@ -21,8 +21,8 @@ final class ZnodeHistory {
         this.server = server;
     }
 
-    PageAnswer changes(WebSession visitor, PageRequest request) {
-        return forward("GET", "changes", visitor, request);
+    PageAnswer query(String name, WebSession visitor, PageRequest request) {
+        return forward("GET", name, visitor, request);
     }
 
     PageAnswer undelete(WebSession visitor, PageRequest request) {

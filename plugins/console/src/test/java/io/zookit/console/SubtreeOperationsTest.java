@@ -269,4 +269,20 @@ class SubtreeOperationsTest {
         assertPage(200, "\"missing\":2", ann.post(API + "import", edited, "path", "/app", "step", "create"));
         assertEquals(file, export("/app"));
     }
+
+    @Test
+    void thePreviewOfAnImportCountsMissingPermissions() {
+        String lines = "\t-\t0\tworld:anyone:r\n/child\t-\t0" + OPEN;
+
+        assertEquals("1", field("unwritable", assertPage(200, "\"missing\":2", importPart("/app", "compare", lines))));
+        assertPage(404, "does not exist", ann.get(API + "znode", "path", "/app"));
+        assertPage(403, "the import is incomplete", importPart("/app", "create", lines));
+    }
+
+    @Test
+    void earlierDataRequiresALogin() {
+        for (String name : List.of("history", "deletions", "earlier")) {
+            assertPage(403, "requires the login", guest.get(API + name, "path", "/"));
+        }
+    }
 }

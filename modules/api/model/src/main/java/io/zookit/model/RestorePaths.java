@@ -31,6 +31,12 @@ public final class RestorePaths {
     public static final String COUNTER = ROOT + "/counter";
 
     /**
+     * The path prefix for a check operation in a multi. The operation fails with {@code BAD_VERSION} unless the version
+     * in the request equals the lower 32 bits of the czxid of the znode whose path follows the prefix. Requires READ.
+     */
+    public static final String CREATED = ROOT + "/created";
+
+    /**
      * The path for a check operation in a multi that raises the epoch. The operation's version field holds the
      * requested epoch. Later transactions have at least that epoch, unless the leader fails first; in an ensemble,
      * starting the new epoch causes a leader election. Requires WRITE on {@link ZnodePath#CONFIG}, like reconfig, or

@@ -275,7 +275,7 @@ public final class Client implements AutoCloseable {
         if (toServer(path).equals(ZnodePath.ROOT)) {
             throw new IllegalArgumentException("The root znode cannot be deleted");
         }
-        return new SubtreeDeletion(this, path).start();
+        return new DeletionRequests(this, path).send();
     }
 
     /**

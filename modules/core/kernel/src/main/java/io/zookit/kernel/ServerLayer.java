@@ -32,11 +32,13 @@ final class ServerLayer {
                 place(Plugins.class),
                 place(Logger.class)));
         Set<String> roots = new HashSet<>(Set.of("io.zookit.kernel", "org.slf4j"));
-        // A plugin that sends messages between servers shares the wire module with the server's pipeline.
-        encoding().ifPresent(location -> {
-            locations.add(location);
-            roots.add("io.zookit.wire");
-        });
+        // Plugins share these libraries with the server: the encoding of messages, and the in-process client.
+        for (String type : List.of("io.zookit.wire.JuteReader", "io.zookit.subtree.ZnodeSession")) {
+            optionalPlace(type).ifPresent(location -> {
+                locations.add(location);
+                roots.add(type.substring(0, type.lastIndexOf('.')));
+            });
+        }
         ModuleFinder finder = ModuleFinder.of(locations.toArray(Path[]::new));
         ModuleLayer boot = ModuleLayer.boot();
         Configuration configuration = boot.configuration().resolve(finder, ModuleFinder.of(), roots);
@@ -45,11 +47,10 @@ final class ServerLayer {
                 .layer();
     }
 
-    /** Returns the location of the wire module, if it is on the class path. */
-    private static Optional<Path> encoding() {
+    /** Returns the location of a class, if it is on the class path. */
+    private static Optional<Path> optionalPlace(String type) {
         try {
-            return Optional.of(
-                    place(Class.forName("io.zookit.wire.JuteReader", false, ServerLayer.class.getClassLoader())));
+            return Optional.of(place(Class.forName(type, false, ServerLayer.class.getClassLoader())));
         } catch (ClassNotFoundException absent) {
             return Optional.empty();
         }

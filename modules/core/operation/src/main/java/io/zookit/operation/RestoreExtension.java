@@ -58,9 +58,17 @@ final class RestoreExtension {
                         (request, context) -> raiseCounter(operation, request, number(create.data()), context));
             }
         } else if (part.request() instanceof CheckVersion check
-                && part.operation() instanceof CheckOperation operation
-                && RestorePaths.EPOCH.equals(check.path())) {
-            return replaced(operation, check, RestoreExtension::raiseEpoch);
+                && part.operation() instanceof CheckOperation operation) {
+            if (RestorePaths.EPOCH.equals(check.path())) {
+                return replaced(operation, check, RestoreExtension::raiseEpoch);
+            }
+            String path = below(RestorePaths.CREATED, check.path());
+            if (path != null) {
+                return replaced(
+                        operation,
+                        new CheckVersion(path, ANY_VERSION),
+                        (request, context) -> checkCreation(operation, request, check.version(), context));
+            }
         }
         return part;
     }
@@ -117,6 +125,16 @@ final class RestoreExtension {
                 create.ephemeral(),
                 create.ttlMillis(),
                 Math.max(create.parentCversion(), wanted));
+    }
+
+    private static Txn checkCreation(
+            CheckOperation operation, CheckVersion request, int expected, PrepareContext context) {
+        Txn txn = operation.prepare(request, context);
+        if (!(txn instanceof Txn.Check check)) {
+            return txn;
+        }
+        PendingZnode node = context.pending().find(check.path());
+        return node != null && (int) node.czxid() == expected ? txn : Rejection.of(ErrorCode.BAD_VERSION);
     }
 
     private static Txn raiseEpoch(CheckVersion request, PrepareContext context) {

@@ -97,6 +97,12 @@ class ReadPermissionTest {
                     read(RestorePaths.RAW + SECRET)),
             part(OpCode.MULTI, OpCode.CHECK, Kind.NEEDS_READ, "", fields(SECRET, 0)),
             part(OpCode.MULTI, OpCode.CHECK, Kind.REVEALS_NOTHING, RestorePaths.EPOCH, fields(RestorePaths.EPOCH, 0)),
+            part(
+                    OpCode.MULTI,
+                    OpCode.CHECK,
+                    Kind.NEEDS_READ,
+                    RestorePaths.CREATED,
+                    fields(RestorePaths.CREATED + SECRET, 0)),
             part(OpCode.MULTI, OpCode.SET_DATA, Kind.NEEDS_OTHER_PERMISSION, "", fields(SECRET, "x", -1)),
             part(
                     OpCode.MULTI,
@@ -265,7 +271,7 @@ class ReadPermissionTest {
 
     private static DataTree tree(List<Acl> acl, boolean changed) {
         DataTree tree = new DataTree(new TreeOptions(false, true, 0, 1 << 20));
-        apply(tree, 1, new Txn.Create(OpCode.CREATE, SECRET, new byte[0], acl, false, 0, -1));
+        apply(tree, changed ? 1 : 0, new Txn.Create(OpCode.CREATE, SECRET, new byte[0], acl, false, 0, -1));
         apply(tree, 2, new Txn.Create(OpCode.CREATE, SECRET + "/common", null, acl, false, 0, -1));
         if (changed) {
             apply(tree, 3, new Txn.SetData(OpCode.SET_DATA, SECRET, "hidden data".getBytes(UTF_8), 1));

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.history.DeletedSubtree;
+import io.zookit.history.Deletion;
 import io.zookit.history.History;
 import io.zookit.history.HistoryFields;
 import io.zookit.history.IndexDirectory;
@@ -9,7 +10,6 @@ import io.zookit.history.NewestChanges;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
 import io.zookit.history.QueryLimits;
-import io.zookit.history.Undelete;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.CommandAnswer;
@@ -20,13 +20,22 @@ import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.HistoryException.Reason;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.InProcessClient;
+import io.zookit.subtree.MemoryLimitException;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SubtreeException;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -48,6 +57,8 @@ final class ServerHistory implements HistoryAccess {
     private static final int CHECKPOINTS_PER_CLOCK_READ = 1024;
     private static final int CHANGES_DEFAULT = 100;
     private static final int CHANGES_MAX = 1_000;
+    private static final int PATHS_MAX = 100;
+    private static final String REPEATABLE = "The znodes created so far remain, and the undelete can be repeated.";
 
     /**
      * The query's memory limit is divided by this number to get the limit for the data in a response. That data is held
@@ -93,6 +104,24 @@ final class ServerHistory implements HistoryAccess {
     }
 
     @Override
+    public Map<String, @Nullable Object> deletions(Map<String, String> parameters) {
+        String path = path(parameters);
+        Moment before = moment(parameters, "before");
+        long pauseMillis = pauseMillis(parameters);
+        int limit = (int) number(parameters, "limit", CHANGES_DEFAULT, CHANGES_MAX);
+        return query((history, fields) -> {
+            List<Deletion> deletions = new ArrayList<>(history.deletions(path, before, pauseMillis));
+            Collections.reverse(deletions);
+            fields.put("path", path);
+            fields.put("range", HistoryFields.of(history.range()));
+            fields.put("more", deletions.size() > limit);
+            fields.put(
+                    "deletions",
+                    deletions.stream().limit(limit).map(HistoryFields::of).toList());
+        });
+    }
+
+    @Override
     public Map<String, @Nullable Object> znodes(Map<String, String> parameters) {
         String path = path(parameters);
         boolean recursive = flag(parameters, "recursive", false);
@@ -122,32 +151,71 @@ final class ServerHistory implements HistoryAccess {
         boolean dryRun = flag(parameters, "dryRun", true);
         Moment chosen = moment(parameters, "deletion");
         Moment before = moment(parameters, "before");
-        long pauseMillis = 1000 * number(parameters, "pause", History.PAUSE_MILLIS / 1000, Integer.MAX_VALUE);
-        return query((history, fields) -> {
-            DeletedSubtree deleted = chosen == null
-                    ? history.lastDeletion(path, before, pauseMillis)
-                    : history.deletion(path, chosen.value(), pauseMillis);
-            Undelete.Result result = Undelete.run(
-                    responses -> server.connect(client, responses), scheme, credentials, deleted.subtree(), dryRun);
-            if (!dryRun) {
-                LOG.info(
-                        "Undeleted {} znodes at {}, deleted by session 0x{} up to zxid {}",
-                        result.created(),
-                        path,
-                        Long.toHexString(deleted.deletion().sessionId()),
-                        Zxid.text(deleted.deletion().lastZxid()));
+        long pauseMillis = pauseMillis(parameters);
+        try (InProcessClient session =
+                new InProcessClient(server, client, scheme, credentials, heapBytesMax, () -> {})) {
+            long appliedZxid = session.sync();
+            return query((history, fields) -> {
+                // A member has logged all earlier epochs before it serves in a new one, whose first zxid is not logged.
+                Optional<String> lag = history.awaitLog(
+                        before == null ? null : before.previous(),
+                        appliedZxid,
+                        () -> Zxid.counter(appliedZxid) == 0 ? 0 : appliedZxid);
+                if (lag.isPresent()) {
+                    throw new HistoryException(Reason.UNAVAILABLE, lag.get());
+                }
+                DeletedSubtree deleted = chosen == null
+                        ? history.lastDeletion(path, before, pauseMillis)
+                        : history.deletion(path, chosen.value(), pauseMillis);
+                fields.put("path", path);
+                fields.put("dryRun", dryRun);
+                restore(session, deleted, dryRun, fields);
+            });
+        } catch (SubtreeException rejected) {
+            throw new HistoryException(Reason.REJECTED, "Cannot restore " + rejected.getMessage() + " " + REPEATABLE);
+        } catch (MemoryLimitException tooLarge) {
+            throw new HistoryException(Reason.TOO_LARGE, "Use zkTool.sh, because " + tooLarge.getMessage() + ".");
+        }
+    }
+
+    private static void restore(
+            ZnodeSession session, DeletedSubtree deleted, boolean dryRun, Map<String, @Nullable Object> fields) {
+        List<String> paths = new ArrayList<>();
+        Report report = new Report((action, path) -> {
+            if (action == Action.CREATE && paths.size() < PATHS_MAX) {
+                paths.add(path);
             }
-            List<String> notes = new ArrayList<>(deleted.notes());
-            notes.addAll(result.notes());
-            fields.put("path", path);
-            fields.put("dryRun", dryRun);
-            fields.put("deletion", HistoryFields.of(deleted.deletion()));
-            fields.put("created", result.created());
-            fields.put("existing", result.existing());
-            fields.put("ephemeral", deleted.subtree().ephemerals());
-            fields.put("paths", result.paths());
-            fields.put("notes", notes);
         });
+        List<String> notes = new ArrayList<>(deleted.notes());
+        notes.addAll(new SubtreeRecovery(session, deleted.subtree().source(0), SubtreeRecovery.Mode.CREATE_MISSING)
+                .run(dryRun, report));
+        Deletion deletion = deleted.deletion();
+        long created = report.count(Action.CREATE);
+        if (!dryRun) {
+            LOG.info(
+                    "Undeleted {} znodes at {}, deleted by session 0x{} up to zxid {}",
+                    created,
+                    deletion.root(),
+                    Long.toHexString(deletion.sessionId()),
+                    Zxid.text(deletion.lastZxid()));
+            if (report.missing() > created) {
+                throw new HistoryException(
+                        Reason.REJECTED,
+                        "Restored " + created + " of " + report.missing() + " missing znodes. "
+                                + String.join(" ", notes) + " " + REPEATABLE);
+            }
+        }
+        fields.put("deletion", HistoryFields.of(deletion));
+        fields.put("created", created);
+        fields.put("existing", report.total() - report.missing());
+        fields.put("ephemeral", deleted.subtree().ephemerals());
+        fields.put("paths", paths);
+        fields.put("notes", notes);
+        fields.put("complete", notes.isEmpty());
+    }
+
+    private static long pauseMillis(Map<String, String> parameters) {
+        return 1000 * number(parameters, "pause", History.PAUSE_MILLIS / 1000, Integer.MAX_VALUE);
     }
 
     private Map<String, @Nullable Object> query(BiConsumer<History, Map<String, @Nullable Object>> query) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -46,7 +47,8 @@ final class DeletedZnodes {
      * @param withNearby whether other deletes at about the same time are reported
      */
     DeletedSubtree collect(boolean withNearby) {
-        Scope scope = new Scope(top, true, true);
+        // A deletion that was chosen from a list may be a small part of the listed subtree.
+        Scope scope = new Scope(withNearby ? top : deletion.root(), true, true);
         SubtreeState state = timeline.stateAt(scope, deletion.firstZxid() - 1);
         timeline.log()
                 .replay(
@@ -73,8 +75,8 @@ final class DeletedZnodes {
                     "The history begins, or resumes after a gap, shortly before this deletion, and znodes had been deleted by then. They cannot be restored from this server. Try another member or a backup.");
         }
         if (!ofAllSessions
-                && !deleted.containsKey(top)
-                && timeline.range().gaps().stream().anyMatch(gap -> gap.afterZxid() >= deletion.lastZxid())) {
+                && (withNearby || !deleted.containsKey(top))
+                && timeline.range().gaps().stream().anyMatch(this::mayHideDeletes)) {
             notes.add("The history has a gap after this deletion, which may hide more deletes. Try another member.");
         }
         if (deletedAgain > 0) {
@@ -107,6 +109,18 @@ final class DeletedZnodes {
                 deletedAgain++;
             }
         }
+    }
+
+    /** Returns whether znodes of the subtree may have been deleted during a gap that follows the deletion. */
+    private boolean mayHideDeletes(HistoryRange.Gap gap) {
+        if (gap.afterZxid() < deletion.lastZxid()) {
+            return false;
+        }
+        NavigableMap<String, PastZnode> znodes =
+                timeline.stateAt(new Scope(top, true, true), gap.untilZxid()).znodes();
+        // If the top was missing after the gap, its nearest ancestor shows when it can have been deleted.
+        return znodes.tailMap(Objects.requireNonNullElse(znodes.floorKey(top), top)).values().stream()
+                .anyMatch(znode -> znode.stat().pzxid() > gap.afterZxid());
     }
 
     /** Returns whether deletes of the same mistake may precede the part of the history that holds the deletion. */

@@ -7,9 +7,13 @@ import io.zookit.spi.storage.StorageArchive;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,8 @@ public final class History {
     public static final long PAUSE_MILLIS = 10_000;
 
     private static final int ATTEMPTS_MAX = 5;
+    private static final int POLLS_MAX = 8;
+    private static final long POLL_MILLIS = 250;
 
     /** Receives changes in zxid order. */
     public interface Listener {
@@ -65,6 +71,37 @@ public final class History {
         }
         HistoryRange range = range();
         return range.fromTime() <= moment.value() && moment.value() <= range.toTime();
+    }
+
+    /**
+     * Waits briefly until the log has the changes that a running server has applied. A member applies what a quorum has
+     * logged, so its own log lags if its disk is stalled. A copy of the files lags too.
+     *
+     * @param until the last moment that the caller needs; {@code null} for the present
+     * @param lastChangeZxid returns a zxid after which the znodes of interest have not changed; called only if the log lags
+     * @return a sentence about the missing changes, or empty if there are none
+     */
+    public Optional<String> awaitLog(@Nullable Moment until, long appliedZxid, LongSupplier lastChangeZxid) {
+        if (reaches(until, appliedZxid)) {
+            return Optional.empty();
+        }
+        long needed = Math.min(appliedZxid, lastChangeZxid.getAsLong());
+        for (int polls = 0; !reaches(until, needed); polls++) {
+            if (polls == POLLS_MAX) {
+                return Optional.of(
+                        "This history ends at zxid " + Zxid.text(query(Timeline::lastZxid))
+                                + " and lacks newer changes: the member's disk is stalled, the member is out of date, or the files are a copy. Use another member.");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+            timeline = null;
+        }
+        return Optional.empty();
+    }
+
+    private boolean reaches(@Nullable Moment until, long zxid) {
+        return query(current -> current.lastZxid() >= zxid
+                || (until != null
+                        && until.value() <= (until.isTime() ? current.log().lastTime() - 1 : current.lastZxid())));
     }
 
     /** Returns a message for each corrupt file that the queries have skipped. */

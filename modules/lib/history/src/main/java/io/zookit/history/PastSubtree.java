@@ -1,7 +1,10 @@
 package io.zookit.history;
 
+import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;
+import io.zookit.subtree.SavedZnode;
+import io.zookit.subtree.SubtreeRecovery;
 import java.util.List;
 import java.util.NavigableMap;
 
@@ -34,5 +37,17 @@ public record PastSubtree(
             throw new HistoryException(
                     HistoryException.Reason.NOT_FOUND, path + " did not exist at zxid " + Zxid.text(zxid) + ".");
         }
+    }
+
+    /** Returns the state that a recovery writes. */
+    public SubtreeRecovery.Source source(int versionMargin) {
+        // The servers maintain the membership and the quota usage themselves.
+        boolean skipsSystem = znodes.containsKey(ZnodePath.ROOT) || znodes.containsKey(ZnodePath.ZOOKEEPER);
+        List<SavedZnode> saved = restorable().stream()
+                .filter(znode -> !skipsSystem || !(znode.path() + "/").startsWith(ZnodePath.ZOOKEEPER + "/"))
+                .map(PastZnode::saved)
+                .toList();
+        return new SubtreeRecovery.Source(
+                saved, ancestors.values().stream().map(PastZnode::saved).toList(), zxid, versionMargin);
     }
 }

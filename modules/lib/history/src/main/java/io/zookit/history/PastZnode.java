@@ -3,6 +3,7 @@ package io.zookit.history;
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.PersistedStat;
+import io.zookit.subtree.SavedZnode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,5 +43,10 @@ public record PastZnode(String path, byte @Nullable [] data, List<Acl> acl, Pers
             bytes += ACL_ENTRY_BYTES + 2L * entry.id().id().length();
         }
         return bytes;
+    }
+
+    /** Returns the content to export or restore. */
+    public SavedZnode saved() {
+        return new SavedZnode(path, data, acl, stat.ephemeralOwner(), stat.cversion(), stat.version());
     }
 }

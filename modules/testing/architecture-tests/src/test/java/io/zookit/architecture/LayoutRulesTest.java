@@ -29,7 +29,8 @@ class LayoutRulesTest {
             Map.entry("wire", Set.of("io.zookit.model")),
             Map.entry("spi", Set.of("io.zookit.model")),
             Map.entry("disk", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
-            Map.entry("history", Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire")),
+            Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
+            Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.model", "io.zookit.wire")),
             Map.entry("snapshot", Set.of("io.zookit.spi", "io.zookit.model")),
             Map.entry(
                     "http",
@@ -47,7 +48,7 @@ class LayoutRulesTest {
                             "org.slf4j")),
             Map.entry("tls", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("sasl", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
-            Map.entry("status", Set.of("io.zookit.model")),
+            Map.entry("status", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("tree", Set.of("io.zookit.model")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
@@ -55,7 +56,7 @@ class LayoutRulesTest {
             Map.entry(
                     "ensemble",
                     Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.zab", "org.slf4j")),
-            Map.entry("config", Set.of()),
+            Map.entry("config", Set.of("io.zookit.wire")),
             Map.entry("kernel", Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.config", "org.slf4j")),
             Map.entry(
                     "operation",
@@ -77,6 +78,7 @@ class LayoutRulesTest {
             Map.entry(
                     "server",
                     Set.of(
+                            "io.zookit.subtree",
                             "io.zookit.pipeline",
                             "io.zookit.status",
                             "io.zookit.wire",
@@ -105,6 +107,7 @@ class LayoutRulesTest {
             Map.entry(
                     "cli",
                     Set.of(
+                            "io.zookit.subtree",
                             "io.zookit.server",
                             "io.zookit.kernel",
                             "io.zookit.config",
@@ -118,11 +121,11 @@ class LayoutRulesTest {
                             "io.zookit.client",
                             "info.picocli")),
             Map.entry("launchers", Set.of("io.zookit.cli", "io.zookit.config", "io.zookit.server", "io.zookit.shell")),
-            Map.entry("takeover", Set.of("io.zookit.client", "info.picocli")),
-            Map.entry("client", Set.of("io.zookit.model", "io.zookit.wire", "org.slf4j")),
-            Map.entry("backup", Set.of("io.zookit.client", "io.zookit.model", "io.zookit.wire")),
+            Map.entry("takeover", Set.of("io.zookit.client", "io.zookit.status", "info.picocli")),
+            Map.entry("client", Set.of("io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),
+            Map.entry("backup", Set.of("io.zookit.subtree", "io.zookit.client", "io.zookit.model", "io.zookit.wire")),
             Map.entry("recipes", Set.of("io.zookit.client")),
-            Map.entry("shell", Set.of("io.zookit.client", "io.zookit.tree", "io.zookit.wire")),
+            Map.entry("shell", Set.of("io.zookit.subtree", "io.zookit.client", "io.zookit.tree", "io.zookit.wire")),
             Map.entry("benchmarks", Set.of()),
             Map.entry("test-server", Set.of()),
             Map.entry("junit", Set.of("io.zookit.server", "io.zookit.spi", "org.junit.jupiter.api")),
@@ -221,7 +224,7 @@ class LayoutRulesTest {
                 "metrics-prometheus", Set.of("io.zookit.http"),
                 "admin", Set.of("io.zookit.http", "io.zookit.snapshot"),
                 // A client of the server that carries it, in the same process.
-                "console", Set.of("io.zookit.wire"));
+                "console", Set.of("io.zookit.subtree", "io.zookit.wire"));
         // The server's own libraries: a plugin must not come to rely on the version the server happens to have.
         Set<String> serverOnly = Set.of("com.lmax.disruptor", "info.picocli", "ch.qos.logback.classic");
         List<String> violations = new ArrayList<>();

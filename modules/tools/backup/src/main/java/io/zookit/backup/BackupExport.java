@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.subtree.SavedZnode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,12 +17,12 @@ public final class BackupExport {
      * @param zxid the last transaction that the znodes reflect
      * @param znodes a subtree: its root first, and parents before their children
      */
-    public static BackupSummary write(Path file, long zxid, long timeMillis, List<ZnodeImage> znodes)
+    public static BackupSummary write(Path file, long zxid, long timeMillis, List<SavedZnode> znodes)
             throws IOException {
         Header header = new Header(zxid, timeMillis, SOURCE, znodes.get(0).path());
         try (BackupWriter writer = new BackupWriter(file, header)) {
-            for (ZnodeImage znode : znodes) {
-                writer.write(znode.saved());
+            for (SavedZnode znode : znodes) {
+                writer.write(znode);
             }
             return writer.finish();
         }

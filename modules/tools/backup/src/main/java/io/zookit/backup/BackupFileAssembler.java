@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.client.Data;
 import io.zookit.model.Stat;
+import io.zookit.subtree.SavedZnode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

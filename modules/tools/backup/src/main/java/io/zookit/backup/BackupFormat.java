@@ -1,8 +1,12 @@
 package io.zookit.backup;
 
+import io.zookit.subtree.SavedZnode;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Constants of the backup file format. All numbers are big-endian; strings, buffers and ACLs are encoded as in the client protocol.
@@ -54,5 +58,23 @@ final class BackupFormat {
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         }
+    }
+
+    /** Encodes a record. */
+    static byte[] encode(SavedZnode znode) {
+        JuteWriter writer = new JuteWriter(Math.toIntExact(znode.size()));
+        writer.writeString(znode.path());
+        writer.writeBuffer(znode.data());
+        writer.writeAcls(znode.acl());
+        writer.writeLong(znode.owner());
+        writer.writeInt(znode.nextNumber());
+        writer.writeInt(znode.version());
+        return writer.toByteArray();
+    }
+
+    /** Decodes the fields of a record that follow the data. */
+    static SavedZnode decode(String path, byte @Nullable [] data, JuteReader rest, boolean withVersion) {
+        return new SavedZnode(
+                path, data, rest.readAcls(), rest.readLong(), rest.readInt(), withVersion ? rest.readInt() : 0);
     }
 }

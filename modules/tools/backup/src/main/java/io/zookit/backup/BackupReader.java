@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.SavedZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import java.io.BufferedInputStream;
@@ -171,7 +172,7 @@ public final class BackupReader implements AutoCloseable {
             dataBytes += dataLength;
         }
         JuteReader rest = JuteReader.of(readBytes(znodes, left, BackupFormat.METADATA_BYTES_MAX - name.length));
-        SavedZnode znode = SavedZnode.read(new String(name, StandardCharsets.UTF_8), data, rest, hasVersions);
+        SavedZnode znode = BackupFormat.decode(new String(name, StandardCharsets.UTF_8), data, rest, hasVersions);
         if (rest.remaining() > 0) {
             throw new WireFormatException("its length is " + rest.remaining() + " bytes more than its fields");
         }

@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.subtree.SavedZnode;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class BackupWriter implements AutoCloseable {
     }
 
     void write(SavedZnode znode) throws IOException {
-        byte[] bytes = znode.toBytes();
+        byte[] bytes = BackupFormat.encode(znode);
         if (bytes.length - znode.dataBytes() > BackupFormat.METADATA_BYTES_MAX) {
             throw new BackupException(znode.path() + ": path and ACL exceed the backup format's limit of "
                     + BackupFormat.METADATA_BYTES_MAX + " bytes");

@@ -63,11 +63,6 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
         return place.equals(ZnodePath.ROOT) ? below : place + below;
     }
 
-    /** Returns whether the backup contains an ancestor, given its target path. */
-    boolean isInBackup(String placeAbove) {
-        return isWithin(placeAbove, place);
-    }
-
     /** Returns the target path of the restored subtree's root. */
     String first() {
         return moved(only);

@@ -1,26 +1,34 @@
 package io.zookit.backup;
 
-import io.zookit.client.Change;
-import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
-import io.zookit.model.CreateMode;
-import io.zookit.model.EphemeralOwner;
-import io.zookit.model.RestorePaths;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.Baseline;
+import io.zookit.subtree.CounterAdvance;
+import io.zookit.subtree.PendingNames;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SavedZnode;
+import io.zookit.subtree.SubtreeWriter;
+import io.zookit.subtree.WriteOptions;
+import io.zookit.subtree.ZnodeSession;
+import io.zookit.subtree.ZnodeTally;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the znodes of a backup to a running ensemble. The whole file is validated before anything is written. */
 public final class Restore {
-    private static final int BATCH_ZNODES_MAX = 1_000;
-    private static final long BATCH_BYTES_MAX = 4 * 1024 * 1024;
-    private static final String QUOTA_USAGE = "/zookeeper_stats";
+    private static final long BATCH_BYTES_MAX = 128 * 1024;
+    private static final String NOTHING_WRITTEN = "No znodes were written.";
+    private static final String REPEAT = "Run the restore again with --overwrite.";
 
     private final Connection connection;
     private final BackupProgress progress;
@@ -50,27 +58,38 @@ public final class Restore {
                         + " from versions may repeat.");
             }
         }
-        try {
-            if (!options.overwriting()) {
-                try (RestoreTarget target = new RestoreTarget(connection)) {
-                    new Run(file, options, placement, target).refuseExisting();
-                }
+
+        if (!options.overwriting()) {
+            List<String> refusal = RestoreTarget.run(
+                            connection, NOTHING_WRITTEN, session -> new Run(file, options, placement, session)
+                                    .findExisting())
+                    .messages(
+                            "of the backup exist already",
+                            "The restore was refused and nothing was written. Restore below another path (--path), or overwrite them (--overwrite).");
+            if (!refusal.isEmpty()) {
+                throw new BackupException(refusal.get(0));
             }
+        }
+        try {
             // Raise the epoch before any znode is written, because an empty ensemble permits that without superuser
             // rights.
             warnings.addAll(new EpochAdvance(connection, summary.zxid(), options).run());
-            try (RestoreTarget target = new RestoreTarget(connection)) {
-                return new Run(file, options, placement, target).restore(summary, warnings);
-            }
         } catch (ClientException failure) {
-            throw new BackupException(
-                    switch (failure.code()) {
-                        case AUTH_FAILED -> Connection.REFUSED;
-                        case SESSION_CLOSED_REQUIRE_SASL_AUTH -> Connection.REQUIRED;
-                        default -> connection.servers() + ": " + failure.getMessage();
-                    },
-                    failure);
+            throw RestoreTarget.failure(connection, failure, NOTHING_WRITTEN);
         }
+        return RestoreTarget.run(connection, "The znodes written so far remain. " + REPEAT, session -> new Run(
+                        file, options, placement, session)
+                .restore(summary, warnings));
+    }
+
+    /** The parts of a backup, which are treated differently. */
+    private enum Part {
+        /** An ancestor of the restored subtree. */
+        ANCESTOR,
+        /** A znode that is restored to the root or chroot, if that exists. */
+        ROOT,
+        QUOTA,
+        OTHER
     }
 
     /** One restore, which makes several passes over the file using one session. */
@@ -78,251 +97,145 @@ public final class Restore {
         private final Path file;
         private final RestoreOptions options;
         private final PathMapping placement;
-        private final RestoreTarget target;
-        private final TransactionBatcher transactions;
-        /** False if the chroot has yet to be created. */
-        private final boolean rootExists;
+        private final ZnodeSession session;
+        private final Baseline baseline;
+
+        /** The absolute path of the restored subtree. */
+        private final String top;
+
+        private final boolean topExists;
+
         /** Whether the restored subtree has no children at the target. */
         private final boolean empty;
 
-        private final ZnodeTally withoutTtl = new ZnodeTally();
-        private final ZnodeTally reserved = new ZnodeTally();
-        /**
-         * The path length of the topmost missing ancestor of the restored subtree. All ancestors with longer paths were
-         * missing too.
-         */
-        private int missingFromLength = Integer.MAX_VALUE;
+        private final Set<String> createdAncestors = new HashSet<>();
+        private long processed;
 
-        private @Nullable SavedZnode root;
-        private long created;
-        private long overwritten;
-        private int rootAversion;
-
-        /** Znodes that other clients write after this zxid are left alone. */
-        private final long startZxid;
-
-        private final ZnodeTally conflicts = new ZnodeTally();
-
-        Run(Path file, RestoreOptions options, PathMapping placement, RestoreTarget target) {
+        Run(Path file, RestoreOptions options, PathMapping placement, ZnodeSession session) {
             this.file = file;
             this.options = options;
             this.placement = placement;
-            this.target = target;
-            this.transactions = new TransactionBatcher(target.client());
-            this.rootExists = target.stat(ZnodePath.ROOT) != null;
-            this.empty = isEmpty(placement.first());
-            this.startZxid = target.currentZxid();
+            this.session = session;
+            this.baseline = Baseline.now(session);
+            this.top = connection.toServer(placement.first());
+            Stat stat = session.stats(List.of(top)).next().unlessMissing();
+            this.topExists = stat != null;
+            this.empty = stat == null || stat.numChildren() == (top.equals(ZnodePath.ROOT) ? 1 : 0);
+        }
+
+        ZnodeTally findExisting() throws IOException {
+            ZnodeTally existing = new ZnodeTally();
+            PendingNames batch = new PendingNames(Long.MAX_VALUE);
+            forEach((part, znode) -> {
+                if (part == Part.QUOTA
+                        || (part == Part.OTHER && (!empty || znode.path().equals(top)))) {
+                    batch.push(znode.path());
+                }
+                if (batch.bytes() > BATCH_BYTES_MAX) {
+                    addExisting(batch, existing);
+                }
+            });
+            addExisting(batch, existing);
+            return existing;
+        }
+
+        private void addExisting(PendingNames batch, ZnodeTally existing) {
+            while (!batch.isEmpty()) {
+                session.stats(batch.peek(Integer.MAX_VALUE)).forEachRemaining(reply -> {
+                    batch.pop();
+                    if (reply.error() == ErrorCode.NO_AUTH || reply.unlessMissing() != null) {
+                        existing.add(reply.path());
+                    }
+                });
+            }
         }
 
         RestoreSummary restore(BackupSummary summary, List<String> warnings) throws IOException {
-            createAncestors();
-            inBatches(false, this::write);
-            transactions.finish();
-            CounterAdvance counters = new CounterAdvance(target, transactions, options.numbersMax());
-            VersionAdvance versions = new VersionAdvance(target, options.versionMargin());
-            inBatches(false, batch -> {
-                List<MappedZnode> written = batch.stream()
-                        .filter(each -> !isReserved(each) && !isQuotaUsage(each))
-                        .toList();
-                counters.raise(written);
-                versions.raise(written);
+            Report report = new Report(this::reported);
+            SubtreeWriter writer = new SubtreeWriter(
+                    session,
+                    new WriteOptions(
+                            WriteOptions.Mode.OVERWRITE_WITH_VERSIONS,
+                            options.withAcls(),
+                            options.versionMargin(),
+                            false),
+                    baseline,
+                    report);
+            Consumer<SavedZnode> write = options.overwriting() ? writer::write : writer::create;
+            List<SavedZnode> root = new ArrayList<>();
+            createAncestorsOfBackup(writer);
+            forEach((part, znode) -> {
+                switch (part) {
+                    case ANCESTOR -> writer.createAncestor(znode);
+                    case ROOT -> root.add(znode);
+                    case OTHER -> write.accept(znode);
+                    case QUOTA -> {}
+                }
             });
-            // Restore quotas last, because an exhausted quota would reject even the temporary children that are created
-            // to advance sequence counters.
-            inBatches(true, this::write);
-            // The root's ACL comes last, because that ACL may deny this session's credentials any further write.
-            if (root != null && options.withAcls()) {
-                transactions.setAcls(List.of(new TransactionBatcher.AclChange(
-                        creation(new MappedZnode(ZnodePath.ROOT, root)), rootAversion)));
-            }
-            transactions.finish();
-            List<String> notes = new ArrayList<>(counters.notes());
-            notes.addAll(withoutTtl.messages(
-                    "with a TTL were restored as persistent znodes",
-                    "To keep TTLs, set extendedTypesEnabled=true on the servers."));
-            notes.addAll(reserved.messages("were skipped", "Paths below " + RestorePaths.ROOT + " are reserved."));
-            notes.addAll(
-                    conflicts.messages("were changed by other clients during the restore", "They were left alone."));
-            notes.addAll(versions.conflicts());
-            warnings.addAll(versions.warnings());
-            return new RestoreSummary(summary, created, overwritten, List.copyOf(notes), List.copyOf(warnings));
-        }
-
-        private boolean isEmpty(String path) {
-            Stat stat = target.stat(path);
-            boolean hasSystemChild = connection.isWholeTree() && path.equals(ZnodePath.ROOT);
-            return stat == null || stat.numChildren() == (hasSystemChild ? 1 : 0);
-        }
-
-        void refuseExisting() throws IOException {
-            ZnodeTally existing = new ZnodeTally();
-            Consumer<List<MappedZnode>> check = batch -> {
-                List<String> possible = batch.stream()
-                        .filter(each -> !isExistingRoot(each))
-                        .filter(each -> !empty
-                                || each.path().equals(placement.first())
-                                || placement.isQuota(each.znode().path()))
-                        .map(MappedZnode::path)
-                        .toList();
-                List<@Nullable Stat> stats = target.stats(possible);
-                for (int i = 0; i < stats.size(); i++) {
-                    if (stats.get(i) != null) {
-                        existing.add(possible.get(i));
-                    }
+            writer.flush();
+            List<String> notes = new ArrayList<>(raiseCounters());
+            // Quotas come after the counters, because an exhausted quota would reject even a temporary child.
+            forEach((part, znode) -> {
+                if (part == Part.QUOTA) {
+                    write.accept(SavedQuotas.wellFormed(znode));
                 }
-            };
-            inBatches(false, check);
-            inBatches(true, check);
-            List<String> refusal = existing.messages(
-                    "of the backup exist already",
-                    "The restore was refused and nothing was written. Restore below another path (--path), or"
-                            + " overwrite them (--overwrite).");
-            if (!refusal.isEmpty()) {
-                throw new BackupException(refusal.get(0));
+            });
+            writer.flush();
+            long overwritten = report.count(Action.UPDATE) + report.count(Action.KEEP);
+            // The root comes last, because its ACL may deny this session any further write.
+            root.forEach(writer::write);
+            writer.flush();
+            notes.addAll(0, report.notes(REPEAT));
+            warnings.addAll(report.versionWarnings());
+            return new RestoreSummary(
+                    summary, report.count(Action.CREATE), overwritten, List.copyOf(notes), List.copyOf(warnings));
+        }
+
+        private void reported(Action action, String path) {
+            if (action == Action.CREATE && path.length() < top.length()) {
+                createdAncestors.add(path);
+            }
+            progress.read(++processed);
+        }
+
+        /** Creates the ancestors that the backup does not contain. */
+        private void createAncestorsOfBackup(SubtreeWriter writer) {
+            String place = connection.toServer(placement.place());
+            for (int end = place.indexOf('/', 1); end > 0; end = place.indexOf('/', end + 1)) {
+                writer.createAncestor(SavedZnode.persistent(place.substring(0, end), null, Acl.OPEN_UNSAFE, 0));
             }
         }
 
-        /**
-         * Creates the missing ancestors that the backup does not contain. Ancestors that are in the backup are restored
-         * with the subtree.
-         */
-        private void createAncestors() {
-            String first = placement.first();
-            String path = first;
-            while (!path.equals(ZnodePath.ROOT) && target.stat(ZnodePath.parent(path)) == null) {
-                path = ZnodePath.parent(path);
-                missingFromLength = path.length();
-            }
-            for (int end = missingFromLength; end > 0 && end < first.length(); end = first.indexOf('/', end + 1)) {
-                String missing = first.substring(0, end);
-                if (!placement.isInBackup(missing)) {
-                    transactions.add(new Change.Create(missing, null));
-                    created++;
+        private List<String> raiseCounters() throws IOException {
+            CounterAdvance counters = CounterAdvance.afterRestore(session, options.numbersMax());
+            forEach((part, znode) -> {
+                if (part == Part.ANCESTOR ? createdAncestors.contains(znode.path()) : part != Part.QUOTA) {
+                    counters.add(znode);
                 }
-            }
+            });
+            counters.finish();
+            return counters.notes("Restore again with --overwrite and a higher --numbers, or raise the quota.");
         }
 
-        private void write(List<MappedZnode> batch) {
-            List<@Nullable Stat> stats = options.overwriting()
-                    ? target.stats(batch.stream().map(MappedZnode::path).toList())
-                    : List.of();
-            List<TransactionBatcher.AclChange> newAcls = new ArrayList<>();
-            for (int i = 0; i < batch.size(); i++) {
-                MappedZnode placed = batch.get(i);
-                Stat existing = options.overwriting() ? stats.get(i) : null;
-                if (existing == null && isExistingRoot(placed)) {
-                    existing = target.stat(ZnodePath.ROOT);
-                }
-                if (isReserved(placed)) {
-                    reserved.add(placed.path());
-                } else if (existing != null && existing.mzxid() > startZxid && !isQuotaUsage(placed)) {
-                    conflicts.add(placed.path());
-                } else if (existing != null && isExistingRoot(placed)) {
-                    root = placed.znode();
-                    rootAversion = existing.aversion();
-                    transactions.add(new Change.SetData(ZnodePath.ROOT, root.data(), existing.version()));
-                } else if (existing == null) {
-                    create(placed);
-                } else if (EphemeralOwner.isSession(existing.ephemeralOwner())) {
-                    throw new BackupException(placed.path()
-                            + " exists as an ephemeral znode. Restore it after the session that owns it has ended.");
-                } else if (isQuotaUsage(placed)) {
-                    recount(placed);
-                    overwritten++;
-                } else {
-                    transactions.add(
-                            new Change.SetData(placed.path(), placed.znode().data(), existing.version()));
-                    newAcls.add(new TransactionBatcher.AclChange(creation(placed), existing.aversion()));
-                    overwritten++;
-                }
-            }
-            if (options.withAcls() && !newAcls.isEmpty()) {
-                transactions.setAcls(newAcls);
-            }
-            progress.read(created + overwritten);
-        }
-
-        private void create(MappedZnode placed) {
-            Change.Create plain = creation(placed);
-            long owner = placed.znode().owner();
-            CreateMode mode = owner == EphemeralOwner.CONTAINER ? CreateMode.CONTAINER : CreateMode.PERSISTENT;
-            long ttlMillis = 0;
-            if (EphemeralOwner.isTtl(owner)) {
-                if (target.hasTtlZnodes()) {
-                    mode = CreateMode.PERSISTENT_WITH_TTL;
-                    ttlMillis = EphemeralOwner.ttlMillis(owner);
-                } else {
-                    withoutTtl.add(placed.path());
-                }
-            }
-            transactions.add(new Change.Create(plain.path(), plain.data(), mode, plain.acl(), ttlMillis));
-            created++;
-        }
-
-        private Change.Create creation(MappedZnode placed) {
-            SavedZnode znode = placed.znode();
-            List<Acl> acl = options.withAcls() && !znode.acl().isEmpty() ? znode.acl() : Acl.OPEN_UNSAFE;
-            return new Change.Create(placed.path(), znode.data(), CreateMode.PERSISTENT, acl, 0);
-        }
-
-        /**
-         * Deletes and re-creates a quota's usage znode to make the servers recount the usage. Servers count the usage
-         * only when that znode is created, and afterwards adjust the usage incrementally.
-         */
-        private void recount(MappedZnode usage) {
-            List<Acl> acl = options.withAcls()
-                    ? creation(usage).acl()
-                    : Client.await(target.client().accessList(usage.path())).entries();
-            transactions.addTogether(
-                    new Change.Delete(usage.path()),
-                    new Change.Create(usage.path(), usage.znode().data(), CreateMode.PERSISTENT, acl, 0));
-        }
-
-        private boolean isQuotaUsage(MappedZnode placed) {
-            return placed.path().endsWith(QUOTA_USAGE)
-                    && target.absolute(placed.path()).startsWith(ZnodePath.QUOTA + "/");
-        }
-
-        private boolean isReserved(MappedZnode placed) {
-            return RestorePaths.isReserved(target.absolute(placed.path()));
-        }
-
-        private boolean isExistingRoot(MappedZnode placed) {
-            return rootExists && placed.path().equals(ZnodePath.ROOT);
-        }
-
-        /**
-         * Reads the file and passes the znodes to restore to {@code step} in batches: only the quota znodes if
-         * {@code quotas} is true, otherwise all other znodes.
-         */
-        private void inBatches(boolean quotas, Consumer<List<MappedZnode>> step) throws IOException {
+        /** Reads the file, and visits the znodes to restore under their absolute target paths. */
+        private void forEach(BiConsumer<Part, SavedZnode> visitor) throws IOException {
             try (BackupReader reader = BackupReader.open(file)) {
-                List<MappedZnode> batch = new ArrayList<>();
-                long bytes = 0;
                 for (SavedZnode znode = reader.next(); znode != null; znode = reader.next()) {
-                    String path = pathOf(znode.path());
-                    if (path == null || placement.isQuota(znode.path()) != quotas) {
+                    String above = placement.above(znode.path());
+                    String path = above != null ? above : placement.of(znode.path());
+                    if (path == null) {
                         continue;
                     }
-                    MappedZnode placed = new MappedZnode(path, quotas ? SavedQuotas.wellFormed(znode) : znode);
-                    if (isExistingRoot(placed) && !empty && !options.overwriting()) {
-                        continue;
-                    }
-                    batch.add(placed);
-                    bytes += znode.size() + path.length();
-                    if (batch.size() >= BATCH_ZNODES_MAX || bytes >= BATCH_BYTES_MAX) {
-                        step.accept(batch);
-                        batch = new ArrayList<>();
-                        bytes = 0;
+                    SavedZnode placed = znode.at(connection.toServer(path));
+                    if (above != null) {
+                        visitor.accept(Part.ANCESTOR, placed);
+                    } else if (!topExists || !path.equals(ZnodePath.ROOT)) {
+                        visitor.accept(placement.isQuota(znode.path()) ? Part.QUOTA : Part.OTHER, placed);
+                    } else if (empty || options.overwriting()) {
+                        visitor.accept(Part.ROOT, placed);
                     }
                 }
-                step.accept(batch);
             }
-        }
-
-        private @Nullable String pathOf(String path) {
-            String above = placement.above(path);
-            return above != null && above.length() >= missingFromLength ? above : placement.of(path);
         }
     }
 }

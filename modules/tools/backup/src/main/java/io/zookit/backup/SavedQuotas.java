@@ -1,6 +1,7 @@
 package io.zookit.backup;
 
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.SavedZnode;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

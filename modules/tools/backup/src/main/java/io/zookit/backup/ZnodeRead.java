@@ -4,6 +4,7 @@ import io.zookit.client.Data;
 import io.zookit.model.Acl;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
+import io.zookit.subtree.SavedZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
@@ -44,7 +45,7 @@ record ZnodeRead(SavedZnode znode, long czxid, long mzxid, long pzxid, int avers
     }
 
     byte[] toBytes() {
-        byte[] bytes = znode.toBytes();
+        byte[] bytes = BackupFormat.encode(znode);
         JuteWriter writer = new JuteWriter(bytes.length + 28);
         writer.writeLong(czxid);
         writer.writeLong(mzxid);
@@ -60,7 +61,7 @@ record ZnodeRead(SavedZnode znode, long czxid, long mzxid, long pzxid, int avers
         long mzxid = reader.readLong();
         long pzxid = reader.readLong();
         int aversion = reader.readInt();
-        SavedZnode znode = SavedZnode.read(reader.readRequiredString(), reader.readBuffer(), reader, true);
+        SavedZnode znode = BackupFormat.decode(reader.readRequiredString(), reader.readBuffer(), reader, true);
         return new ZnodeRead(znode, czxid, mzxid, pzxid, aversion);
     }
 }

@@ -12,6 +12,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.subtree.SavedZnode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -119,7 +120,7 @@ class BackupFileTest {
     @Test
     void aWrongLengthIsRefusedEvenWithACorrectChecksum() throws IOException {
         byte[] header = new Header(1, 1, "host", "/").toBytes();
-        byte[] record = ZNODES.get(0).toBytes();
+        byte[] record = BackupFormat.encode(ZNODES.get(0));
         byte[] znodes = ByteBuffer.allocate(record.length + 24)
                 .putInt(record.length)
                 .put(record)

@@ -13,6 +13,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.subtree.SavedZnode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ class ChildStatsBackupTest {
         Map<String, String> znodes = new TreeMap<>();
         try (BackupReader reader = BackupReader.open(file)) {
             for (SavedZnode each = reader.next(); each != null; each = reader.next()) {
-                znodes.put(each.path(), HexFormat.of().formatHex(each.toBytes()));
+                znodes.put(each.path(), HexFormat.of().formatHex(BackupFormat.encode(each)));
             }
         }
         return znodes;

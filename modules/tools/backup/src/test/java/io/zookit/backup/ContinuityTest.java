@@ -17,10 +17,10 @@ import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
-import io.zookit.model.PersistedStat;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.SavedZnode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -31,7 +31,6 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,7 +168,7 @@ class ContinuityTest {
         assertEquals(2_000_000, counter("/sub/numbers"));
         assertEquals(
                 Integer.MAX_VALUE - 2, znodes.get("/sub/nearly-full").stat().version());
-        assertOne("too high to add the margin, such as /nearly-full", summary.warnings());
+        assertOne("too high to add the margin, such as /sub/nearly-full", summary.warnings());
     }
 
     @Test
@@ -192,7 +191,10 @@ class ContinuityTest {
 
         assertEquals(List.of(), summary.warnings());
         assertEquals(0, epoch());
-        assertTrue(znodes.get("/numbers").stat().version() > 6);
+        assertEquals(6, znodes.get("/numbers").stat().version());
+
+        restore(OVERWRITE);
+        assertEquals(1_000_001, znodes.get("/numbers").stat().version());
     }
 
     @Test
@@ -225,63 +227,6 @@ class ContinuityTest {
         write(1, znode(RestorePaths.COUNTER + "/victim/planted", 0, 0));
         assertOne("are reserved", restore(DEFAULTS).notes());
         assertEquals(List.of(), znodes.children("/victim"));
-    }
-
-    private static SubtreeRestore.Source earlier(String... paths) {
-        PersistedStat stat = new PersistedStat(1, 1, 0, 0, 5, 0, 0, EphemeralOwner.PERSISTENT, 1);
-        return new SubtreeRestore.Source(
-                Stream.of(paths)
-                        .map(path -> new ZnodeImage(path, bytes("old"), Acl.OPEN_UNSAFE, stat))
-                        .toList(),
-                List.of(),
-                1,
-                0);
-    }
-
-    @Test
-    void aWriteToARestoredZnodeSurvivesTheRaisingOfVersions() {
-        try (RestoreTarget target = new RestoreTarget(new Connection(server.connectString(), List.of()))) {
-            znodes.create("/app", bytes("new"), CreateMode.PERSISTENT);
-            VersionAdvance versions = new VersionAdvance(target, 0);
-            versions.raise(List.of(new MappedZnode("/app", znode("/app", 0, 5))));
-            assertOne("changed by other clients", versions.conflicts());
-        }
-        assertArrayEquals(bytes("new"), znodes.get("/app").bytes());
-    }
-
-    @Test
-    void writesAfterTheDryRunAreKeptAndReported() {
-        for (String path : List.of("/app", "/app/set", "/app/deleted", "/app/newer")) {
-            znodes.create(path, bytes("bad"), CreateMode.PERSISTENT);
-        }
-        SubtreeRestore.Source source = earlier("/app", "/app/set", "/app/deleted");
-        Map<String, SubtreeRestore.Action> actions = new HashMap<>();
-        try (SubtreeRestore restore = new SubtreeRestore(new Connection(server.connectString(), List.of()))) {
-            assertEquals(List.of(), restore.run(source, SubtreeRestore.Mode.MIRROR, true, (action, path) -> {}));
-            znodes.set("/app/set", bytes("new"), Client.ANY_VERSION);
-            znodes.set("/app/newer", bytes("new"), Client.ANY_VERSION);
-            znodes.delete("/app/deleted", Client.ANY_VERSION);
-            assertEquals(
-                    2,
-                    restore.run(source, SubtreeRestore.Mode.MIRROR, false, (action, path) -> actions.put(path, action))
-                            .size());
-        }
-        assertEquals(
-                Map.of(
-                        "/app",
-                        SubtreeRestore.Action.UPDATE,
-                        "/app/set",
-                        SubtreeRestore.Action.CONFLICT,
-                        "/app/deleted",
-                        SubtreeRestore.Action.CONFLICT,
-                        "/app/newer",
-                        SubtreeRestore.Action.KEEP_NEWER),
-                actions);
-        assertArrayEquals(bytes("old"), znodes.get("/app").bytes());
-        assertArrayEquals(bytes("new"), znodes.get("/app/set").bytes());
-        assertEquals(
-                List.of("newer", "set"),
-                znodes.children("/app").stream().sorted().toList());
     }
 
     @Test

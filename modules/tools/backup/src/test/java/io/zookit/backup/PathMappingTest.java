@@ -53,8 +53,7 @@ class PathMappingTest {
         assertEquals("/old", part.above("/"));
         assertNull(part.above("/a/b"));
         assertEquals("/old/a/b", part.first());
-        assertTrue(part.isInBackup("/old"));
-        assertFalse(part.isInBackup("/"));
+        assertEquals("/old", part.place());
         assertThrows(BackupException.class, () -> placement("host", "/a", null, "/b", "host"));
         assertThrows(BackupException.class, () -> placement("host", "/a", "relative", null, "host"));
     }

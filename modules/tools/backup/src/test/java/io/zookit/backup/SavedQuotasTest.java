@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Acl;
+import io.zookit.subtree.SavedZnode;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

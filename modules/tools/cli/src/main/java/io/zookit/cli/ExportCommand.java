@@ -46,8 +46,11 @@ final class ExportCommand extends HistoryQueryCommand {
                     Main.EXIT_FINDINGS);
         }
         try {
-            BackupSummary summary =
-                    BackupExport.write(file, subtree.zxid(), System.currentTimeMillis(), images(znodes));
+            BackupSummary summary = BackupExport.write(
+                    file,
+                    subtree.zxid(),
+                    System.currentTimeMillis(),
+                    znodes.stream().map(PastZnode::saved).toList());
             out.println("exported: " + BackupText.of(summary));
         } catch (IOException unwritable) {
             throw new ToolException(file + " cannot be written: " + unwritable);

@@ -1,17 +1,13 @@
 package io.zookit.cli;
 
-import io.zookit.backup.ZnodeImage;
 import io.zookit.history.History;
 import io.zookit.history.Moment;
-import io.zookit.history.PastZnode;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -100,11 +96,5 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
     /** Returns one line of JSON that is safe to print on a terminal. */
     static String json(Object fields) {
         return JsonWriter.text(fields, JsonWriter.Style.ASCII);
-    }
-
-    static List<ZnodeImage> images(Collection<PastZnode> znodes) {
-        return znodes.stream()
-                .map(znode -> new ZnodeImage(znode.path(), znode.data(), znode.acl(), znode.stat()))
-                .toList();
     }
 }

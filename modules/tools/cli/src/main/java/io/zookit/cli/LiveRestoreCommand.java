@@ -1,21 +1,24 @@
 package io.zookit.cli;
 
-import io.zookit.backup.Connection;
-import io.zookit.backup.SubtreeRestore;
-import io.zookit.backup.SubtreeRestore.Action;
+import io.zookit.backup.RestoreTarget;
 import io.zookit.history.DeletedSubtree;
 import io.zookit.history.HistoryText;
+import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
-import io.zookit.history.PastZnode;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.LiveSubtree;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +39,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             description = "The running servers: HOST:PORT[,HOST:PORT...] (default: the client port in the zoo.cfg).")
     private @Nullable String servers;
 
-    @Option(names = "--dry-run", description = "Print the changes, and write nothing.")
+    @Option(names = "--dry-run", description = "Print the changes and check the permissions, but change nothing.")
     private boolean dryRun;
 
     @Option(
@@ -49,65 +52,82 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             description = "List every change instead of the first " + LISTED_MAX + ".")
     private boolean verbose;
 
-    /** Validates the connection options. Called before the history is read, which can take long. */
-    final Connection connection() {
-        String target = servers == null ? ownServer() : servers;
+    private String target() {
+        return servers == null ? ownServer() : servers;
+    }
+
+    /** Runs a task in a session with the running servers, and returns its exit code. */
+    final int connected(RestoreTarget.Task<Integer> task) throws IOException {
+        String target = target();
         if (target.contains("/")) {
             throw new ToolException(
                     "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
                     Main.EXIT_INVALID);
         }
-        return credentials.connection(target, tools().properties(), line());
+        return RestoreTarget.run(
+                credentials.connection(target, tools().properties(), line()),
+                "Run the command again: it continues where it stopped.",
+                task);
+    }
+
+    /** Returns a sentence if the history lacks changes of a subtree up to a moment; {@code null} is the present. */
+    final Optional<String> historyLag(ZnodeSession session, String path, @Nullable Moment until) {
+        String problem = ZnodePath.problem(path);
+        if (problem != null) {
+            throw new ToolException(HistoryText.printable(path) + ": " + problem, Main.EXIT_INVALID);
+        }
+        long appliedZxid = session.sync();
+        return query(history -> history.awaitLog(until, appliedZxid, () -> LiveSubtree.lastChangeZxid(session, path)));
     }
 
     /** Restores deleted znodes. The result is incomplete if the history may hold only a part of the mistake. */
     final int restore(
-            Connection connection, DeletedSubtree deleted, SubtreeRestore.Mode mode, int versionMargin, PrintWriter out)
+            ZnodeSession session,
+            DeletedSubtree deleted,
+            Optional<String> lag,
+            SubtreeRecovery.Mode mode,
+            int versionMargin,
+            PrintWriter out)
             throws IOException {
-        deleted.notes().forEach(note -> out.println("note: " + HistoryText.printable(note)));
-        int exitCode = restore(connection, deleted.subtree(), mode, versionMargin, out);
-        return deleted.notes().isEmpty() ? exitCode : Main.EXIT_FINDINGS;
+        int exitCode =
+                printNotes(Stream.concat(lag.stream(), deleted.notes().stream()).toList(), out);
+        return Math.max(exitCode, restore(session, deleted.subtree(), mode, versionMargin, out));
     }
 
     /** Prints the dry run, and writes the changes once they are confirmed. Returns the exit code. */
     final int restore(
-            Connection connection, PastSubtree subtree, SubtreeRestore.Mode mode, int versionMargin, PrintWriter out)
+            ZnodeSession session, PastSubtree subtree, SubtreeRecovery.Mode mode, int versionMargin, PrintWriter out)
             throws IOException {
         if (subtree.ephemerals() > 0) {
             out.println("note: " + subtree.ephemerals()
                     + " ephemeral znodes are not restored. Their owners must create them again.");
         }
-        List<PastZnode> znodes = new ArrayList<>(subtree.restorable());
-        if (subtree.znodes().containsKey(ZnodePath.ROOT) || subtree.znodes().containsKey(ZnodePath.ZOOKEEPER)) {
-            // Skip /zookeeper, because the servers maintain the membership and the quota usage themselves.
-            znodes.removeIf(znode -> (znode.path() + "/").startsWith(ZnodePath.ZOOKEEPER + "/"));
-        }
-        SubtreeRestore.Source source = new SubtreeRestore.Source(
-                images(znodes), images(subtree.ancestors().values()), subtree.zxid(), versionMargin);
-        try (SubtreeRestore restore = new SubtreeRestore(connection)) {
-            Tally plan = new Tally(out);
-            List<String> notes = restore.run(source, mode, true, plan);
-            out.println("Dry run on " + connection.servers() + ": " + plan.text("to create", "to update", "to delete"));
-            if (dryRun || (plan.changes > 0 && !yes)) {
-                notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
-            }
+        SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
+        Report plan = listing(true, out);
+        List<String> notes = recovery.run(true, plan);
+        out.println("Dry run on " + target() + ": " + summary(plan, "to create", "to update", "to delete"));
+        if (dryRun || !yes) {
+            int exitCode = printNotes(notes, out);
             if (dryRun) {
-                return notes.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+                return exitCode;
             }
-            if (plan.changes > 0 && !yes && !isConfirmed(out)) {
+            if (plan.changes() == 0) {
+                out.println(notes.isEmpty() ? "Nothing to restore." : "Nothing was changed.");
+                return exitCode;
+            }
+            if (!isConfirmed(out)) {
                 out.println("Nothing was changed. Add --yes to write the changes.");
                 return Main.EXIT_FINDINGS;
             }
-            // Run even if nothing has changed, because an interrupted run may have left the sequence counters too low.
-            Tally done = new Tally(null);
-            notes = plan.changes > 0 || yes ? restore.run(source, mode, false, done) : notes;
-            out.println(
-                    plan.changes + done.changes == 0 && notes.isEmpty()
-                            ? "Nothing to restore."
-                            : "Restored: " + done.text("created", "updated", "deleted"));
-            notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
-            return notes.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
         }
+        // Run even without changes, because an interrupted run may have left the sequence counters too low.
+        Report done = listing(false, out);
+        notes = recovery.run(false, done);
+        out.println(
+                plan.changes() + done.changes() == 0 && notes.isEmpty()
+                        ? "Nothing to restore."
+                        : "Restored: " + summary(done, "created", "updated", "deleted"));
+        return printNotes(notes, out);
     }
 
     private boolean isConfirmed(PrintWriter out) throws IOException {
@@ -120,45 +140,36 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
     }
 
-    /** Counts the actions, and lists the first changes. */
-    private final class Tally implements BiConsumer<Action, String> {
-        private final @Nullable PrintWriter out;
-        private final Map<Action, Long> counts = new EnumMap<>(Action.class);
-        private long changes;
-        private long listed;
+    private static int printNotes(List<String> notes, PrintWriter out) {
+        notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
+        return notes.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+    }
 
-        Tally(@Nullable PrintWriter out) {
-            this.out = out;
-        }
-
-        @Override
-        public void accept(Action action, String path) {
-            counts.merge(action, 1L, Long::sum);
-            boolean isChange = action == Action.CREATE || action == Action.UPDATE || action == Action.DELETE;
-            changes += isChange ? 1 : 0;
-            boolean isListed = action != Action.KEEP && action != Action.KEEP_NEWER;
-            listed += isListed ? 1 : 0;
-            if (out == null) {
+    /** Returns a report that prints the first znodes that need attention. Only a dry run also lists the changes. */
+    private Report listing(boolean withChanges, PrintWriter out) {
+        AtomicLong listed = new AtomicLong();
+        return new Report((action, path) -> {
+            boolean unchanged = action == Action.KEEP || action == Action.KEEP_NEWER;
+            if (withChanges ? unchanged && !verbose : unchanged || action.isChange()) {
                 return;
             }
-            if (verbose || (isListed && listed <= LISTED_MAX)) {
+            if (verbose || listed.incrementAndGet() <= LISTED_MAX) {
                 out.println("  " + action.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " "
                         + HistoryText.printable(path));
-            } else if (isListed && listed == LISTED_MAX + 1) {
+            } else if (listed.get() == LISTED_MAX + 1) {
                 out.println("  ... (--verbose lists all)");
             }
-        }
+        });
+    }
 
-        String text(String created, String updated, String deleted) {
-            return counts.getOrDefault(Action.CREATE, 0L) + " znodes " + created + count(Action.UPDATE, updated)
-                    + count(Action.DELETE, deleted) + count(Action.KEEP, "existing left unchanged")
-                    + count(Action.DIFFERENT, "different and not restored")
-                    + count(Action.CONFLICT, "changed by other clients")
-                    + count(Action.KEEP_NEWER, "newer left in place") + count(Action.SKIP, "skipped") + ".";
-        }
-
-        private String count(Action action, String label) {
-            return counts.containsKey(action) ? ", " + counts.get(action) + " " + label : "";
-        }
+    private static String summary(Report report, String created, String updated, String deleted) {
+        BiFunction<Action, String, String> count =
+                (action, label) -> report.count(action) > 0 ? ", " + report.count(action) + " " + label : "";
+        return report.count(Action.CREATE) + " znodes " + created + count.apply(Action.UPDATE, updated)
+                + count.apply(Action.DELETE, deleted) + count.apply(Action.KEEP, "existing left unchanged")
+                + count.apply(Action.DIFFERENT, "different and not restored")
+                + count.apply(Action.CONFLICT, "changed by other clients")
+                + count.apply(Action.KEEP_NEWER, "newer left in place") + count.apply(Action.SKIP, "skipped")
+                + count.apply(Action.DENIED, "denied") + count.apply(Action.REJECTED, "rejected") + ".";
     }
 }

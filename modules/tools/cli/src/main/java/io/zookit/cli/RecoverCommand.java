@@ -1,15 +1,16 @@
 package io.zookit.cli;
 
-import io.zookit.backup.Connection;
 import io.zookit.backup.RestoreOptions;
-import io.zookit.backup.SubtreeRestore;
-import io.zookit.history.History;
+import io.zookit.history.DeletedSubtree;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,21 +64,26 @@ final class RecoverCommand extends LiveRestoreCommand {
         }
         Moment since = pastMoment(deletedSince);
         if (since != null) {
-            return restore(
-                    connection(),
-                    query((History history) -> history.deletedSince(path, since)),
-                    SubtreeRestore.Mode.CREATE_MISSING,
-                    versionMargin,
-                    out);
+            return connected(session -> {
+                Optional<String> lag = historyLag(session, path, null);
+                DeletedSubtree deleted = query(history -> history.deletedSince(path, since));
+                return restore(session, deleted, lag, SubtreeRecovery.Mode.CREATE_MISSING, versionMargin, out);
+            });
         }
         Moment moment = pastMoment(at);
-        Connection connection = connection();
+        return connected(session -> recover(session, moment, out));
+    }
+
+    private int recover(ZnodeSession session, @Nullable Moment moment, PrintWriter out) throws IOException {
+        Optional<String> lag = historyLag(session, path, moment);
+        if (lag.isPresent()) {
+            throw new ToolException(lag.get() + " Nothing was changed.", Main.EXIT_FINDINGS);
+        }
         PastSubtree subtree = query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);
         out.println(HistoryText.printable(path) + " had " + subtree.znodes().size() + " znodes at zxid "
                 + Zxid.text(subtree.zxid()) + ".");
-        SubtreeRestore.Mode mode = deleteNewer ? SubtreeRestore.Mode.MIRROR : SubtreeRestore.Mode.OVERWRITE;
-        return restore(
-                connection, subtree, missingOnly ? SubtreeRestore.Mode.CREATE_MISSING : mode, versionMargin, out);
+        SubtreeRecovery.Mode mode = deleteNewer ? SubtreeRecovery.Mode.MIRROR : SubtreeRecovery.Mode.OVERWRITE;
+        return restore(session, subtree, missingOnly ? SubtreeRecovery.Mode.CREATE_MISSING : mode, versionMargin, out);
     }
 }

@@ -1,16 +1,17 @@
 package io.zookit.cli;
 
-import io.zookit.backup.Connection;
-import io.zookit.backup.SubtreeRestore;
 import io.zookit.history.DeletedSubtree;
 import io.zookit.history.Deletion;
 import io.zookit.history.History;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,22 +68,36 @@ final class UndeleteCommand extends LiveRestoreCommand {
             out.println(deletions.size() + " deletions. " + query(History::range));
             return Main.EXIT_NORMAL;
         }
-        if (path.isEmpty()) {
+        if (path.isEmpty() && chosen == null) {
             throw new ToolException("Specify a PATH, or use --list.", Main.EXIT_INVALID);
         }
-        Connection connection = connection();
+        path = path.isEmpty() ? "/" : path;
+        return connected(session -> undelete(session, limit, pauseMillis, out));
+    }
+
+    private int undelete(ZnodeSession session, @Nullable Moment limit, long pauseMillis, PrintWriter out)
+            throws IOException {
         Long lastZxid = chosen;
+        Optional<String> lag = historyLag(session, path, limit == null ? null : limit.previous());
+        if (lag.isPresent() && lastZxid == null) {
+            throw new ToolException(
+                    lag.get()
+                            + " Nothing was restored. To undo a deletion that this history contains, use --list and --deletion.",
+                    Main.EXIT_FINDINGS);
+        }
         DeletedSubtree deleted = query(history -> lastZxid == null
                 ? history.lastDeletion(path, limit, pauseMillis)
                 : history.deletion(path, lastZxid, pauseMillis));
         Deletion deletion = deleted.deletion();
         String who = deletion.sessionId() == 0 ? "The server" : "Session 0x" + Long.toHexString(deletion.sessionId());
-        String where = deleted.subtree().znodes().containsKey(path) ? " of " : " below ";
+        // A deletion ends with the top of its subtree, so none of it can then be missing from a log that lags.
+        boolean whole = deleted.subtree().znodes().containsKey(path);
+        String where = whole ? " of " : " below ";
         out.println(who + " deleted " + deletion.znodes() + " znodes" + where + HistoryText.printable(path) + " at "
                 + HistoryCommand.time(deletion.firstTime()) + " (zxid " + Zxid.text(deletion.firstZxid()) + " to "
                 + Zxid.text(deletion.lastZxid()) + ").");
 
-        SubtreeRestore.Mode mode = overwrite ? SubtreeRestore.Mode.OVERWRITE : SubtreeRestore.Mode.CREATE_MISSING;
-        return restore(connection, deleted, mode, 0, out);
+        SubtreeRecovery.Mode mode = overwrite ? SubtreeRecovery.Mode.OVERWRITE : SubtreeRecovery.Mode.CREATE_MISSING;
+        return restore(session, deleted, whole ? Optional.empty() : lag, mode, 0, out);
     }
 }

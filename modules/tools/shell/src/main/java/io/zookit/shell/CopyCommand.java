@@ -25,8 +25,8 @@ final class CopyCommand extends TransferCommand {
             throw CommandException.failed(counts.getOrDefault(Kind.CHANGE, 0)
                     + " znodes already exist with different data or ACLs. Use -f to overwrite them.");
         }
-        copy(from, cluster);
-        counts.put(Kind.DELETE, 0);
-        shell.err().println(text(counts));
+        Transfer transfer = new Transfer(cluster, replaces, !withoutAcl);
+        transfer.copy(from, false);
+        shell.err().println(transfer.finish());
     }
 }

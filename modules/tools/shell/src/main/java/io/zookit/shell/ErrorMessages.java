@@ -12,29 +12,31 @@ final class ErrorMessages {
     private ErrorMessages() {}
 
     static String of(ClientException failure) {
-        String path = failure.path().isEmpty() ? "null" : failure.path();
-        String words =
-                switch (failure.code()) {
-                    case NO_NODE -> "Node does not exist: " + path;
-                    case NODE_EXISTS -> "Node already exists: " + path;
-                    case NOT_EMPTY -> "Node not empty: " + path;
-                    case NO_CHILDREN_FOR_EPHEMERALS -> "Ephemerals cannot have children: " + path;
-                    case NOT_READ_ONLY -> "Not a read-only call: " + path;
-                    case INVALID_ACL -> "Acl is not valid : " + path;
-                    case NO_AUTH -> "Insufficient permission : " + path;
-                    case BAD_ARGUMENTS -> "Arguments are not valid : " + path;
-                    case BAD_VERSION -> "version No is not valid : " + path;
-                    case QUOTA_EXCEEDED -> "Quota has exceeded : " + path;
-                    case RECONFIG_IN_PROGRESS ->
-                        "Another reconfiguration is in progress -- concurrent reconfigs not supported (yet)";
-                    case NEW_CONFIG_NO_QUORUM ->
-                        "No quorum of new config is connected and up-to-date with the leader of last committed config"
-                                + " - try invoking reconfiguration after new servers are connected and synced";
-                    default ->
-                        "KeeperErrorCode = " + name(failure.code())
-                                + (failure.path().isEmpty() ? "" : " for " + failure.path());
-                };
-        return words + reason(failure) + (failure.mayHaveHappened() ? "\n" + MAY_HAVE_HAPPENED : "");
+        return of(failure.code(), failure.path())
+                + reason(failure)
+                + (failure.mayHaveHappened() ? "\n" + MAY_HAVE_HAPPENED : "");
+    }
+
+    static String of(ErrorCode code, String requestPath) {
+        String path = requestPath.isEmpty() ? "null" : requestPath;
+        return switch (code) {
+            case NO_NODE -> "Node does not exist: " + path;
+            case NODE_EXISTS -> "Node already exists: " + path;
+            case NOT_EMPTY -> "Node not empty: " + path;
+            case NO_CHILDREN_FOR_EPHEMERALS -> "Ephemerals cannot have children: " + path;
+            case NOT_READ_ONLY -> "Not a read-only call: " + path;
+            case INVALID_ACL -> "Acl is not valid : " + path;
+            case NO_AUTH -> "Insufficient permission : " + path;
+            case BAD_ARGUMENTS -> "Arguments are not valid : " + path;
+            case BAD_VERSION -> "version No is not valid : " + path;
+            case QUOTA_EXCEEDED -> "Quota has exceeded : " + path;
+            case RECONFIG_IN_PROGRESS ->
+                "Another reconfiguration is in progress -- concurrent reconfigs not supported (yet)";
+            case NEW_CONFIG_NO_QUORUM ->
+                "No quorum of new config is connected and up-to-date with the leader of last committed config"
+                        + " - try invoking reconfiguration after new servers are connected and synced";
+            default -> "KeeperErrorCode = " + name(code) + (requestPath.isEmpty() ? "" : " for " + path);
+        };
     }
 
     /**

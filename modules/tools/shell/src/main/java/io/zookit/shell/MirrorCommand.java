@@ -24,6 +24,7 @@ final class MirrorCommand extends TransferCommand {
         }
         if (to instanceof FileSubtree file) {
             file.write(from.entries(), !withoutAcl);
+            shell.err().println(text(counts));
         } else {
             ClusterSubtree cluster = (ClusterSubtree) to;
             checkNoOverlap(from, cluster);
@@ -31,8 +32,22 @@ final class MirrorCommand extends TransferCommand {
             if (deletions > 0) {
                 shell.confirm(text(counts) + " at " + target + ".");
             }
-            mirror(from, cluster, shell.promptsForConfirmation() ? deletions : Long.MAX_VALUE);
+            shell.err().println(mirror(from, cluster, shell.promptsForConfirmation() ? deletions : Long.MAX_VALUE));
         }
-        shell.err().println(text(counts));
+    }
+
+    /** Makes the target equal to the source, and returns a summary. If more deletions are needed than allowed, nothing is deleted. */
+    private String mirror(Subtree from, ClusterSubtree to, long deletionsMax) {
+        Transfer transfer = new Transfer(to, true, !withoutAcl);
+        transfer.copy(from, true);
+        if (transfer.surplusCount() > 0) {
+            // The source may have been deleted during the comparison or the confirmation.
+            checkSource(from);
+        }
+        if (transfer.surplusCount() > deletionsMax) {
+            throw CommandException.failed(transfer.surplusCount() + " znodes at " + target + " are now missing from "
+                    + source + ", but only " + deletionsMax + " deletions were planned. Nothing was deleted.");
+        }
+        return transfer.finish();
     }
 }

@@ -3,20 +3,20 @@ package io.zookit.shell;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
+import io.zookit.client.subtree.ClientZnodeSession;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
-import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
+import io.zookit.subtree.PathStack;
+import io.zookit.subtree.SubtreeDeletion;
+import io.zookit.subtree.SubtreeException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -160,7 +160,7 @@ final class WriteCommands {
     private static void deleteAll(Shell shell, Arguments arguments) {
         arguments.requireAtMost(1);
         int atOnce = Math.max(1, arguments.number("b", DELETES_AT_ONCE));
-        Deque<String> childrenFirst = new ArrayDeque<>();
+        PathStack childrenFirst = new PathStack();
         SubtreeWalk walk = SubtreeWalk.over(shell.client(), arguments.path(), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
             childrenFirst.push(walk.next().readable().path());
@@ -171,7 +171,12 @@ final class WriteCommands {
         }
         boolean batched = arguments.number("b", -1) >= 0 || childrenFirst.size() == 1;
         if (batched || !deleteAtomically(shell.client(), arguments.path(), childrenFirst.size())) {
-            delete(shell.client(), childrenFirst, atOnce);
+            try {
+                SubtreeDeletion.ofListed(arguments.path(), childrenFirst, atOnce)
+                        .run(new ClientZnodeSession(shell.client()));
+            } catch (SubtreeException rejected) {
+                throw CommandException.failed(ErrorMessages.of(rejected.code(), rejected.path()));
+            }
         }
     }
 
@@ -185,27 +190,6 @@ final class WriteCommands {
                 case UNIMPLEMENTED, NO_AUTH, NOT_EMPTY, BAD_ARGUMENTS -> false;
                 default -> throw failure;
             };
-        }
-    }
-
-    /**
-     * Deletes znodes with pipelined requests, ignoring those that no longer exist.
-     *
-     * @param paths children before their parents
-     */
-    static void delete(Client client, Deque<String> paths, int atOnce) {
-        Deque<CompletableFuture<String>> sent = new ArrayDeque<>();
-        while (!paths.isEmpty() || !sent.isEmpty()) {
-            while (!paths.isEmpty() && sent.size() < atOnce) {
-                sent.add(client.delete(paths.pop(), Client.ANY_VERSION));
-            }
-            try {
-                Client.await(sent.remove());
-            } catch (ClientException failure) {
-                if (failure.code() != ErrorCode.NO_NODE) {
-                    throw failure;
-                }
-            }
         }
     }
 

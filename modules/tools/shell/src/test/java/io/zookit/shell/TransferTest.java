@@ -101,7 +101,7 @@ class TransferTest {
         assertEquals(451, counter("/near"));
 
         run("create /from/item-0500000000");
-        assertFails("cp /from /far", "The first is /far: advancing the counter on this server requires");
+        assertFails("cp /from /far", "/far (2 instead of 500000001)");
         run("diff /from /far");
     }
 
@@ -201,5 +201,21 @@ class TransferTest {
 
         Files.writeString(file, edited + "/z\t!\r\n");
         assertFails("cp file:" + file + " /other", "line 7 cannot be parsed");
+    }
+
+    @Test
+    void aDeniedZnodeIsReportedAndTheOthersAreCopied() {
+        run(
+                "create /from",
+                "create /from/a new",
+                "create /from/b",
+                "create /to",
+                "create /to/a old world:anyone:r",
+                "create /to/extra");
+
+        assertFails("mirror /from /to", "Insufficient permission : /to/a");
+
+        assertTrue(printed().contains("Incomplete: 1 created, 0 changed, 0 deleted"), this::printed);
+        run("stat /to/b", "stat /to/extra");
     }
 }

@@ -18,6 +18,11 @@ public interface HistoryAccess {
     /** Returns the newest changes of a znode or subtree. */
     Map<String, @Nullable Object> changes(Map<String, String> parameters);
 
+    /** Returns the newest deletions within a subtree. */
+    default Map<String, @Nullable Object> deletions(Map<String, String> parameters) {
+        throw new ServerBusyException("This server cannot list deletions.");
+    }
+
     /** Returns a znode or subtree as of a zxid or time. */
     Map<String, @Nullable Object> znodes(Map<String, String> parameters);
 

@@ -1,16 +1,16 @@
-package io.zookit.backup;
+package io.zookit.subtree;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** Counts the znodes that a warning or error message applies to, and keeps a few paths as examples. */
-final class ZnodeTally {
+public final class ZnodeTally {
     private static final int EXAMPLES_MAX = 3;
 
     private final List<String> examples = new ArrayList<>();
     private long count;
 
-    void add(String example) {
+    public void add(String example) {
         count++;
         if (examples.size() < EXAMPLES_MAX) {
             examples.add(example);
@@ -23,9 +23,13 @@ final class ZnodeTally {
      * @param statement the text that follows the count, as in "3 znodes <i>statement</i>"
      * @param advice the full sentences that end the message
      */
-    List<String> messages(String statement, String advice) {
+    public List<String> messages(String statement, String advice) {
         return count == 0
                 ? List.of()
                 : List.of(count + " znodes " + statement + ", such as " + String.join(", ", examples) + ". " + advice);
+    }
+
+    long count() {
+        return count;
     }
 }

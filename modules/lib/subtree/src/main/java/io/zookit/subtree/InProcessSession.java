@@ -1,4 +1,4 @@
-package io.zookit.console;
+package io.zookit.subtree;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
@@ -7,6 +7,7 @@ import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.Xid;
@@ -18,13 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ZooKeeper session through which the console accesses znodes from inside the server process. It has no watches or
- * ephemeral znodes, so nothing is lost when it ends. It sends no pings: the server expires it when it is idle, and the
- * next request opens a new session.
+ * A session with the server in this process. It sends no pings, so the server expires it when it is idle.
  *
  * <p>Thread-safe. Responses arrive in request order.
  */
-final class ServerSession implements ByteReceiver, AutoCloseable {
+final class InProcessSession implements ByteReceiver, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int PASSWORD_BYTES = 16;
     private static final int LENGTH_BYTES = 4;
@@ -46,21 +45,9 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     private int skipBytes;
 
     /** An outstanding request. */
-    private record Call(int xid, AtomicLong budget, CompletableFuture<Answer> answer) {}
+    private record Call(int xid, AtomicLong budget, CompletableFuture<Response> response) {}
 
-    /**
-     * A response.
-     *
-     * @param error the error code, or 0 on success
-     * @param zxid the last transaction that the server had applied
-     * @param body the bytes after the header
-     */
-    record Answer(int error, long zxid, JuteReader body) {
-        /** The error of a response that exceeded its budget and was discarded. */
-        static final int TOO_LARGE = Integer.MIN_VALUE;
-    }
-
-    private ServerSession(Runnable ended) {
+    private InProcessSession(Runnable ended) {
         this.ended = ended;
     }
 
@@ -69,20 +56,22 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
      *
      * @param peer the client's address and certificates
      * @param ended called when the session ends; must not block
-     * @param credentials {@code user:password} for the {@code digest} scheme, or {@code null} for an anonymous client
+     * @param credentials the credentials for the scheme, or {@code null} for an anonymous client
      * @throws ServerBusyException if the server is not accepting clients
      */
-    static ServerSession open(WatchedServer server, PeerFacts peer, Runnable ended, byte @Nullable [] credentials) {
-        ServerSession session = new ServerSession(ended);
-        session.begin(server.connect(peer, session), credentials);
+    static InProcessSession open(
+            WatchedServer server, PeerFacts peer, Runnable ended, String scheme, byte @Nullable [] credentials) {
+        InProcessSession session = new InProcessSession(ended);
+        session.begin(server.connect(peer, session), scheme, credentials);
         return session;
     }
 
-    private synchronized void begin(Connection connection, byte @Nullable [] credentials) {
+    private synchronized void begin(Connection connection, String scheme, byte @Nullable [] credentials) {
         server = connection;
         JuteWriter request = new JuteWriter(SMALL_BYTES);
         int frame = request.beginFrame();
-        request.writeInt(0);
+        // A drained member accepts only administrative sessions.
+        request.writeInt(ControlRequest.ADMINISTRATIVE);
         request.writeLong(0);
         request.writeInt(TIMEOUT_MILLIS);
         request.writeLong(0);
@@ -95,10 +84,11 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         if (credentials != null) {
             JuteWriter body = new JuteWriter(SMALL_BYTES);
             body.writeInt(0);
-            body.writeString("digest");
+            body.writeString(scheme);
             body.writeBuffer(credentials);
             // If the credentials are rejected, the session ends.
-            CompletableFuture<Answer> unused = sendRequest(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
+            CompletableFuture<Response> unused =
+                    sendRequest(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
         }
     }
 
@@ -107,19 +97,19 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
      *
      * @param budget the remaining memory for responses, in bytes; several requests can share one budget
      */
-    synchronized CompletableFuture<Answer> sendRequest(OpCode operation, byte[] body, AtomicLong budget) {
+    synchronized CompletableFuture<Response> sendRequest(OpCode operation, byte[] body, AtomicLong budget) {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
         return sendRequest(lastXid, operation, body, budget);
     }
 
-    private synchronized CompletableFuture<Answer> sendRequest(
+    private synchronized CompletableFuture<Response> sendRequest(
             int xid, OpCode operation, byte[] body, AtomicLong budget) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        CompletableFuture<Response> response = new CompletableFuture<>();
         Connection connection = server;
         if (end != null || connection == null) {
-            answer.completeExceptionally(
+            response.completeExceptionally(
                     new ServerBusyException("the server closed the connection; it may have no quorum"));
-            return answer;
+            return response;
         }
         JuteWriter request = new JuteWriter(SMALL_BYTES + body.length);
         int frame = request.beginFrame();
@@ -127,9 +117,9 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         request.writeInt(operation.code());
         request.writeRaw(body, 0, body.length);
         request.endFrame(frame);
-        calls.add(new Call(xid, budget, answer));
+        calls.add(new Call(xid, budget, response));
         connection.send(request.toByteBuffer());
-        return answer;
+        return response;
     }
 
     /** Returns whether the session has ended. */
@@ -145,7 +135,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
             if (length > SMALL_FRAME_BYTES && length > budget.get()) {
                 budget.addAndGet(-length);
                 skipBytes = LENGTH_BYTES + length;
-                next().answer().complete(new Answer(Answer.TOO_LARGE, 0, JuteReader.of(new byte[0])));
+                next().response().complete(new Response(Response.TOO_LARGE, 0, JuteReader.of(new byte[0])));
             } else if (bytes.remaining() - LENGTH_BYTES < length) {
                 return true;
             } else {
@@ -185,7 +175,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         if (xid == Xid.AUTH && error != ErrorCode.OK.code()) {
             end("the server rejected the credentials");
         }
-        call.answer().complete(new Answer(error, zxid, frame));
+        call.response().complete(new Response(error, zxid, frame));
     }
 
     private synchronized Call next() {
@@ -201,7 +191,7 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
         end("the server closed the connection; it may have no quorum");
         ended.run();
         for (Call call = lost(); call != null; call = lost()) {
-            call.answer().completeExceptionally(new ServerBusyException(reason()));
+            call.response().completeExceptionally(new ServerBusyException(reason()));
         }
     }
 
@@ -216,6 +206,6 @@ final class ServerSession implements ByteReceiver, AutoCloseable {
     /** Ends the session. The server then closes the connection. */
     @Override
     public void close() {
-        CompletableFuture<Answer> unused = sendRequest(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());
+        CompletableFuture<Response> unused = sendRequest(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());
     }
 }

@@ -1,10 +1,10 @@
-package io.zookit.shell;
+package io.zookit.subtree;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** A stack of paths with prefix compression, so that the paths of a deep subtree use little memory. */
-final class PathStack {
+public final class PathStack {
     /**
      * A compressed path: the first {@code prefixLength} characters of the path above it on the stack, followed by the
      * suffix.
@@ -14,7 +14,7 @@ final class PathStack {
     private final Deque<Difference> below = new ArrayDeque<>();
     private String top = "";
 
-    void push(String path) {
+    public void push(String path) {
         int common = 0;
         while (common < top.length() && common < path.length() && top.charAt(common) == path.charAt(common)) {
             common++;
@@ -23,18 +23,18 @@ final class PathStack {
         top = path;
     }
 
-    String pop() {
+    public String pop() {
         Difference difference = below.pop();
         String popped = top;
         top = popped.substring(0, difference.prefixLength()) + difference.suffix();
         return popped;
     }
 
-    int size() {
+    public int size() {
         return below.size();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return below.isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-package io.zookit.console;
+package io.zookit.subtree;
 
 import io.zookit.model.ZnodePath;
 import java.util.ArrayDeque;
@@ -7,11 +7,13 @@ import java.util.Deque;
 import java.util.List;
 
 /** The stack of znodes that a depth-first traversal has yet to visit, with a limit on its memory. Not thread-safe. */
-final class PendingNames {
+public final class PendingNames {
     /** The approximate heap size of an entry without the characters of its name. */
     private static final int ENTRY_BYTES = 72;
 
-    private static final long BYTES_MAX = 2 * ResponseLimits.BUFFER_BYTES;
+    private static final int BATCH_CHARS_MAX = 1 << 20;
+
+    private final long bytesMax;
 
     private final Deque<Name> names = new ArrayDeque<>();
     private long bytes;
@@ -28,12 +30,17 @@ final class PendingNames {
         }
     }
 
-    void push(String path) {
+    /** @param bytesMax the memory beyond which a push throws a {@link MemoryLimitException} */
+    public PendingNames(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    public void push(String path) {
         push(new Name(path, "", ENTRY_BYTES + path.length()));
     }
 
     /** Pushes children so that they are popped in name order. */
-    void pushChildren(String parent, List<String> children) {
+    public void pushChildren(String parent, List<String> children) {
         String[] sorted = children.stream().sorted().toArray(String[]::new);
         for (int i = sorted.length - 1; i >= 0; i--) {
             int shared = i == sorted.length - 1 ? parent.length() : 0;
@@ -44,21 +51,20 @@ final class PendingNames {
     private void push(Name name) {
         names.push(name);
         bytes += name.bytes;
-        if (bytes > BYTES_MAX) {
-            throw new RefusedException(
-                    RefusedException.TOO_LARGE, "this subtree exceeds the memory limit of the console; use zkCli.sh");
+        if (bytes > bytesMax) {
+            throw new MemoryLimitException("the names in this subtree", bytesMax);
         }
     }
 
     /**
      * Returns up to the given number of paths from the top of the stack, without removing them. Stops early once their
-     * total length reaches {@link ResponseLimits#PAGE_CHARS}, but always includes the first path.
+     * total length reaches {@link #BATCH_CHARS_MAX}, but always includes the first path.
      */
-    List<String> peek(int count) {
+    public List<String> peek(int count) {
         List<String> paths = new ArrayList<>();
         long chars = 0;
         for (Name name : names) {
-            if (paths.size() >= count || chars >= ResponseLimits.PAGE_CHARS) {
+            if (paths.size() >= count || chars >= BATCH_CHARS_MAX) {
                 break;
             }
             String path = name.path();
@@ -68,15 +74,15 @@ final class PendingNames {
         return paths;
     }
 
-    void pop() {
+    public void pop() {
         bytes -= names.pop().bytes;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return names.isEmpty();
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 }

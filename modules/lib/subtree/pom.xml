@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.zookit</groupId>
+        <artifactId>zookit</artifactId>
+        <version>1.0.0-SNAPSHOT</version>
+        <relativePath>../../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>zookit-subtree</artifactId>
+    <name>Zookit modules: subtree</name>
+    <description>Writes and deletes subtrees of a running ensemble.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-spi</artifactId>
+            <!-- Only for the in-process client. -->
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-wire</artifactId>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,174 @@
+package io.zookit.subtree;
+
+import io.zookit.model.CreateMode;
+import io.zookit.model.EphemeralOwner;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Permissions;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.Stat;
+import io.zookit.model.ZnodePath;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the plans of a batch. Each znode has its own transaction, which fails if another client has written the
+ * znode since the comparison. A failure therefore affects only that znode.
+ */
+final class ConditionalWrites {
+    /** Above this size, the data has a request of its own, because anything more could exceed {@code jute.maxbuffer}. */
+    private static final int LARGE_BYTES = 1_040_000;
+
+    /** A transaction names its path up to four times. */
+    private static final int PATH_COPIES = 4;
+
+    private final ZnodeSession session;
+    private final ServerFeatures features;
+    private final Report report;
+
+    ConditionalWrites(ZnodeSession session, ServerFeatures features, Report report) {
+        this.session = session;
+        this.features = features;
+        this.report = report;
+    }
+
+    void execute(List<ZnodePlan> plans) {
+        writeData(ZnodePlan.select(
+                plans, plan -> plan.action.isChange() && (plan.action != Action.UPDATE || plan.writesData)));
+        // ACLs come last, because they may deny the other writes.
+        List<ZnodePlan> newAcls = ZnodePlan.select(plans, plan -> plan.action == Action.UPDATE && plan.writesAcl);
+        send(
+                newAcls,
+                plan -> List.of(
+                        new Write.SetAcl(plan.path(), plan.acl, plan.liveStat().aversion())),
+                ZnodePlan::record);
+        if (!newAcls.isEmpty()) {
+            // They may also permit a create that was denied.
+            List<ZnodePlan> again = ZnodePlan.select(
+                    plans, plan -> plan.missing && (plan.action == Action.DENIED || plan.action == Action.SKIP));
+            again.forEach(ZnodePlan::reset);
+            writeData(again);
+        }
+    }
+
+    private void writeData(List<ZnodePlan> plans) {
+        List<ZnodePlan> pending = plans;
+        // In each pass but the last, at least one znode gives up its version.
+        while (!pending.isEmpty()) {
+            Map<String, ZnodePlan> again = new LinkedHashMap<>();
+            send(pending, this::transaction, (plan, result) -> {
+                if (result == ErrorCode.NO_NODE && plan.missing && again.containsKey(ZnodePath.parent(plan.path()))) {
+                    again.put(plan.path(), plan);
+                } else if (plan.version > 0 && (result == ErrorCode.NO_AUTH || result == ErrorCode.NO_NODE)) {
+                    plan.refuseVersion();
+                    again.put(plan.path(), plan);
+                } else {
+                    plan.record(result);
+                }
+            });
+            pending = List.copyOf(again.values());
+        }
+        confirmMissing(ZnodePlan.select(plans, plan -> plan.action == Action.DELETE));
+        send(
+                ZnodePlan.select(plans, plan -> plan.action.isChange() && defersData(plan)),
+                ConditionalWrites::deferredData,
+                (plan, result) -> {
+                    plan.missing &= result == ErrorCode.OK;
+                    plan.record(result);
+                    if (result != ErrorCode.OK && plan.action != Action.CONFLICT) {
+                        report.withoutData.add(plan.path());
+                    }
+                });
+    }
+
+    /** Checks that deleted znodes are gone. {@code NO_NODE} may also come from a new leader that lacks the creation check. */
+    private void confirmMissing(List<ZnodePlan> deleted) {
+        Iterator<Reply<Stat>> stats = session.stats(ZnodePlan.paths(deleted));
+        for (ZnodePlan plan : deleted) {
+            if (stats.next().ifReadable() != null) {
+                plan.record(ErrorCode.NODE_EXISTS);
+            }
+        }
+    }
+
+    private void send(
+            List<ZnodePlan> plans,
+            Function<ZnodePlan, List<Write>> transaction,
+            BiConsumer<ZnodePlan, ErrorCode> handler) {
+        Iterator<ErrorCode> results =
+                session.execute(plans.stream().map(transaction).toList()).iterator();
+        plans.forEach(plan -> handler.accept(plan, results.next()));
+    }
+
+    private List<Write> transaction(ZnodePlan plan) {
+        String path = plan.path();
+        byte[] data = defersData(plan) ? null : plan.saved.data();
+        if (plan.recounts) {
+            // Servers count a quota's usage only when this znode is created.
+            return List.of(new Write.Delete(path, plan.liveStat().version()), new Write.Create(path, data, plan.acl));
+        }
+        List<Write> writes = new ArrayList<>();
+        if (plan.action == Action.CREATE) {
+            writes.add(creation(plan, plan.version > 0 ? null : data));
+        } else {
+            Stat stat = plan.liveStat();
+            if ((!isLarge(plan) || defersData(plan)) && features.checksCreation()) {
+                // The version alone does not reveal a znode that was deleted and created again.
+                writes.add(new Write.Check(RestorePaths.of(RestorePaths.CREATED, path), (int) stat.czxid()));
+            }
+            if (plan.action == Action.DELETE) {
+                writes.add(new Write.Delete(path, stat.version()));
+            } else {
+                writes.add(
+                        plan.version > 0
+                                ? new Write.Check(path, stat.version())
+                                : new Write.SetData(path, data, stat.version()));
+            }
+        }
+        if (plan.version > 0) {
+            writes.add(new Write.SetData(RestorePaths.of(RestorePaths.VERSION, path), data, raisedVersion(plan)));
+        }
+        return writes;
+    }
+
+    private Write creation(ZnodePlan plan, byte @Nullable [] data) {
+        long owner = plan.saved.owner();
+        if (EphemeralOwner.isTtl(owner) && features.hasTtlZnodes()) {
+            return new Write.Create(
+                    plan.path(), data, CreateMode.PERSISTENT_WITH_TTL, plan.acl, EphemeralOwner.ttlMillis(owner));
+        }
+        CreateMode mode = owner == EphemeralOwner.CONTAINER ? CreateMode.CONTAINER : CreateMode.PERSISTENT;
+        return new Write.Create(plan.path(), data, mode, plan.acl, 0);
+    }
+
+    private static List<Write> deferredData(ZnodePlan plan) {
+        return List.of(new Write.SetData(plan.path(), plan.saved.data(), plan.version > 0 ? raisedVersion(plan) : 0));
+    }
+
+    /** Returns the version after the first transaction. Deferred data adds one more. */
+    private static int raisedVersion(ZnodePlan plan) {
+        int current = plan.stat == null ? 0 : plan.stat.version();
+        return Math.max(current + 1, plan.version - (defersData(plan) ? 1 : 0));
+    }
+
+    private static boolean isLarge(ZnodePlan plan) {
+        return plan.saved.size() + (long) PATH_COPIES * plan.path().getBytes(StandardCharsets.UTF_8).length
+                > LARGE_BYTES;
+    }
+
+    /** Returns whether the data follows in a second transaction. A read-only znode must be created with its data. */
+    private static boolean defersData(ZnodePlan plan) {
+        return plan.saved.dataBytes() > 0
+                && isLarge(plan)
+                && (plan.version > 0
+                        || (plan.action == Action.CREATE
+                                && plan.acl.stream()
+                                        .anyMatch(entry -> (entry.permissions() & Permissions.WRITE) != 0)));
+    }
+}

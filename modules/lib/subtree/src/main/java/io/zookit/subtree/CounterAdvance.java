@@ -1,0 +1,229 @@
+package io.zookit.subtree;
+
+import io.zookit.model.Acl;
+import io.zookit.model.EphemeralOwner;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.SequenceNumbers;
+import io.zookit.model.Stat;
+import io.zookit.model.ZnodePath;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Raises the sequence counter of each written znode to its saved value, and above the sequence number of every written
+ * child. The saved value alone is not enough, because it may have been read before the last children were created.
+ *
+ * <p>Zookit raises a counter in one transaction. Other servers advance it only when a child is created, so this class
+ * then creates and deletes temporary children, within a budget. Not thread-safe.
+ */
+public final class CounterAdvance {
+    /** The default for the number of temporary children. */
+    public static final long BUDGET = 1_000_000;
+
+    private static final int BATCH_ZNODES_MAX = 1_000;
+    private static final int BATCH_CHARS_MAX = 1024 * 1024;
+    private static final int MULTI_CHILDREN_MAX = 250;
+    private static final int MULTI_CHARS_MAX = 64 * 1024;
+
+    /** A znode whose counter may be too low. */
+    private static final class Parent {
+        private final String path;
+        private final List<String> children = new ArrayList<>();
+        private int saved;
+        private int current;
+        private int aboveChildren;
+
+        Parent(String path) {
+            this.path = path;
+        }
+
+        int wanted() {
+            return Math.max(saved, aboveChildren);
+        }
+
+        /** Reduces the names of the children to one number. The higher the known counter, the more names count as sequential. */
+        void readChildren() {
+            children.forEach(child -> aboveChildren =
+                    Math.max(aboveChildren, SequenceNumbers.counterAbove(child, Math.max(current, wanted()))));
+            children.clear();
+        }
+    }
+
+    private final ZnodeSession session;
+    private final boolean requiresSaved;
+    private final Runnable completeWrites;
+    private final String temporaryName = "zookit-counter-" + UUID.randomUUID();
+    private final Map<String, Parent> parents = new LinkedHashMap<>();
+    private final ZnodeTally behind = new ZnodeTally();
+    private final Set<String> reported = new HashSet<>();
+    private long budget;
+    private int batchZnodes;
+    private long batchChars;
+
+    private CounterAdvance(ZnodeSession session, long budget, boolean requiresSaved, Runnable completeWrites) {
+        this.session = session;
+        this.budget = budget;
+        this.requiresSaved = requiresSaved;
+        this.completeWrites = completeWrites;
+    }
+
+    /**
+     * Returns an instance for znodes that have all been written.
+     *
+     * @param budget the total number of temporary children
+     */
+    public static CounterAdvance afterRestore(ZnodeSession session, long budget) {
+        return new CounterAdvance(session, budget, true, () -> {});
+    }
+
+    /**
+     * Returns an instance that receives znodes in depth-first order while they are written. A copy has no earlier
+     * clients, so temporary children only take a counter past the copied children.
+     */
+    public static CounterAdvance duringCopy(ZnodeSession session, SubtreeWriter writer) {
+        return new CounterAdvance(session, BUDGET, false, writer::flush);
+    }
+
+    /** Adds the counter of a znode, and the sequence number in its name. */
+    public void add(SavedZnode znode) {
+        String path = znode.path();
+        boolean numbered = SequenceNumbers.counterAbove(path, Integer.MAX_VALUE) > 0;
+        if ((!numbered && znode.nextNumber() <= 0) || RestorePaths.isReserved(session.absolute(path))) {
+            return;
+        }
+        batchChars += path.length();
+        if (++batchZnodes > BATCH_ZNODES_MAX || batchChars > BATCH_CHARS_MAX) {
+            raiseAllButAncestorsOf(path);
+        }
+        if (znode.nextNumber() > 0) {
+            parents.computeIfAbsent(path, Parent::new).saved = znode.nextNumber();
+        }
+        if (numbered) {
+            parents.computeIfAbsent(ZnodePath.parent(path), Parent::new)
+                    .children
+                    .add(path);
+        }
+    }
+
+    /** Postpones the ancestors as far as memory allows, because creating their other children advances their counters too. */
+    private void raiseAllButAncestorsOf(String path) {
+        List<Parent> due = new ArrayList<>();
+        batchZnodes = 0;
+        batchChars = 0;
+        for (Parent parent : parents.values()) {
+            boolean isAncestor = parent.path.equals(ZnodePath.ROOT) || path.startsWith(parent.path + "/");
+            if (isAncestor && batchChars < BATCH_CHARS_MAX / 2) {
+                parent.readChildren();
+                batchChars += parent.path.length();
+            } else {
+                due.add(parent);
+            }
+        }
+        raise(due);
+    }
+
+    /** Raises the remaining counters. */
+    public void finish() {
+        raise(List.copyOf(parents.values()));
+    }
+
+    private void raise(List<Parent> due) {
+        completeWrites.run();
+        due.forEach(parent -> parents.remove(parent.path));
+        List<Parent> low = tooLow(due);
+        if (low.isEmpty()) {
+            return;
+        }
+        Iterator<ErrorCode> results = session.withoutChroot()
+                .execute(low.stream().map(this::transaction).toList())
+                .iterator();
+        for (Parent parent : low) {
+            if (results.next() != ErrorCode.OK) {
+                int required = requiresSaved ? parent.wanted() : parent.aboveChildren;
+                ErrorCode result =
+                        countUp(parent, required - parent.current <= budget ? required : parent.aboveChildren);
+                if (parent.current < required) {
+                    report(
+                            parent,
+                            parent.current + " instead of " + required + (result == ErrorCode.OK ? "" : ": " + result));
+                }
+            }
+        }
+    }
+
+    private List<Parent> tooLow(List<Parent> due) {
+        Iterator<Reply<Stat>> stats =
+                session.stats(due.stream().map(parent -> parent.path).toList());
+        List<Parent> low = new ArrayList<>();
+        for (Parent parent : due) {
+            Reply<Stat> reply = stats.next();
+            Stat stat = reply.ifReadable();
+            if (reply.error() == ErrorCode.NO_AUTH) {
+                report(parent, "unreadable");
+            } else if (stat != null && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
+                parent.current = SequenceNumbers.counter(stat);
+                parent.readChildren();
+                if (parent.wanted() > parent.current) {
+                    low.add(parent);
+                }
+            }
+        }
+        return low;
+    }
+
+    private List<Write> transaction(Parent parent) {
+        String child = session.absolute(ZnodePath.child(parent.path, temporaryName));
+        byte[] counter =
+                ByteBuffer.allocate(Integer.BYTES).putInt(parent.wanted()).array();
+        return List.of(
+                new Write.Create(RestorePaths.of(RestorePaths.COUNTER, child), counter, Acl.OPEN_UNSAFE),
+                new Write.Delete(child, 0));
+    }
+
+    /** Creates and deletes children until the counter has a value. Does nothing if that would exceed the budget. */
+    private ErrorCode countUp(Parent parent, int value) {
+        String child = ZnodePath.child(parent.path, temporaryName);
+        int perMulti = Math.max(1, Math.min(MULTI_CHILDREN_MAX, MULTI_CHARS_MAX / child.length()));
+        while (parent.current < value && value - parent.current <= budget) {
+            int count = Math.min(perMulti, value - parent.current);
+            List<Write> writes = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                writes.add(new Write.Create(child, null, Acl.OPEN_UNSAFE));
+                writes.add(new Write.Delete(child, 0));
+            }
+            ErrorCode result = session.execute(List.of(writes)).get(0);
+            if (result != ErrorCode.OK) {
+                return result;
+            }
+            parent.current += count;
+            budget -= count;
+        }
+        return ErrorCode.OK;
+    }
+
+    private void report(Parent parent, String detail) {
+        if (reported.add(parent.path)) {
+            behind.add(parent.path + " (" + detail + ")");
+        }
+    }
+
+    /** Returns the number of counters that are still too low. */
+    public long failures() {
+        return behind.count();
+    }
+
+    /** Returns a message about those counters, which ends with the advice, or none. */
+    public List<String> notes(String advice) {
+        return behind.messages(
+                "have a sequence counter that is too low",
+                "Sequential creates there may fail or reuse names. " + advice);
+    }
+}

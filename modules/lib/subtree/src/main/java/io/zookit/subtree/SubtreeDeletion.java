@@ -1,0 +1,181 @@
+package io.zookit.subtree;
+
+import io.zookit.model.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes a subtree: lists it, and then deletes the znodes in reverse order, in pipelined batches. A blocking caller
+ * uses {@link #run}. An asynchronous caller sends each {@link #next} batch itself and reports the responses. Not thread-safe.
+ */
+public final class SubtreeDeletion {
+    private static final int BATCH_REQUESTS = 256;
+    private static final int BATCH_CHARS_MAX = 1 << 20;
+
+    /** The subtree is listed again at most this often because other clients have created znodes in it. */
+    private static final int RETRIES_MAX = 5;
+
+    /**
+     * A step also deletes this fraction of the children that it lists. Every step has to list them again, so a fixed
+     * number would make the total time quadratic.
+     */
+    private static final int STEP_SHARE = 8;
+
+    /** The znodes to list, or to delete, in this order. */
+    public record Batch(boolean isListing, List<String> paths) {}
+
+    private final String top;
+    private final long bytesMax;
+    private final PendingNames unlisted;
+    private final Set<String> unreadable = new HashSet<>();
+    private PathStack listed = new PathStack();
+    private int batchRequests = BATCH_REQUESTS;
+    private int retries;
+
+    /** Whether a part of the subtree may be left for a later step. */
+    private boolean isStep;
+
+    private long leavesMax = Integer.MAX_VALUE;
+    private long leaves;
+    private long listedChars;
+    private boolean batchHasDescended;
+    private boolean hasGrown;
+    private boolean done;
+    private int deleted;
+
+    private SubtreeDeletion(String top, long bytesMax) {
+        this.top = top;
+        this.bytesMax = bytesMax;
+        this.unlisted = new PendingNames(bytesMax);
+    }
+
+    /** Returns the deletion of a whole subtree, which holds its names in memory. */
+    public static SubtreeDeletion of(String top) {
+        SubtreeDeletion deletion = new SubtreeDeletion(top, Long.MAX_VALUE);
+        deletion.unlisted.push(top);
+        deletion.retries = RETRIES_MAX;
+        return deletion;
+    }
+
+    /** Returns the deletion of exactly those znodes that the caller has listed, parents first. */
+    public static SubtreeDeletion ofListed(String top, PathStack paths, int batchRequests) {
+        SubtreeDeletion deletion = new SubtreeDeletion(top, Long.MAX_VALUE);
+        deletion.listed = paths;
+        deletion.batchRequests = batchRequests;
+        return deletion;
+    }
+
+    /** Returns the deletion of about that many leaves and their emptied ancestors, within a memory limit. */
+    public static SubtreeDeletion step(String top, int leaves, long bytesMax) {
+        SubtreeDeletion deletion = new SubtreeDeletion(top, bytesMax);
+        deletion.unlisted.push(top);
+        deletion.isStep = true;
+        deletion.leavesMax = leaves;
+        return deletion;
+    }
+
+    /**
+     * Sends all batches.
+     *
+     * @throws SubtreeException for the first znode that cannot be deleted
+     */
+    public void run(ZnodeSession session) {
+        for (Batch batch = next(); batch != null; batch = next()) {
+            if (batch.isListing()) {
+                session.children(batch.paths()).forEachRemaining(this::recordListing);
+            } else {
+                delete(session, batch.paths());
+            }
+        }
+    }
+
+    private void recordListing(Reply<List<String>> reply) {
+        // Deleting a leaf does not require the permission to read it.
+        if (reply.error() == ErrorCode.NO_AUTH) {
+            unreadable.add(reply.path());
+            listedChars += reply.path().length();
+        }
+        recordChildren(reply.path(), Objects.requireNonNullElse(reply.ifReadable(), List.of()));
+    }
+
+    private void delete(ZnodeSession session, List<String> paths) {
+        Iterator<ErrorCode> errors = session.execute(paths.stream()
+                        .map(path -> List.<Write>of(new Write.Delete(path, Write.ANY_VERSION)))
+                        .toList())
+                .iterator();
+        for (String path : paths) {
+            ErrorCode error = errors.next();
+            if (error == ErrorCode.NOT_EMPTY && unreadable.contains(path)) {
+                error = ErrorCode.NO_AUTH;
+            }
+            if (!recordDelete(path, error)) {
+                throw new SubtreeException(error, path);
+            }
+        }
+    }
+
+    /** Returns the next requests, or {@code null} at the end. All responses to the previous batch must be recorded. */
+    public @Nullable Batch next() {
+        if (hasGrown && listed.isEmpty()) {
+            hasGrown = false;
+            retries--;
+            unlisted.push(top);
+        }
+        if (!unlisted.isEmpty() && (leaves == 0 || (leaves < leavesMax && listedChars < bytesMax / STEP_SHARE))) {
+            List<String> paths = unlisted.peek(batchRequests);
+            paths.forEach(path -> unlisted.pop());
+            batchHasDescended = false;
+            return new Batch(true, paths);
+        }
+        List<String> paths = new ArrayList<>();
+        for (long chars = 0; !listed.isEmpty() && paths.size() < batchRequests && chars < BATCH_CHARS_MAX; ) {
+            String path = listed.pop();
+            paths.add(path);
+            chars += path.length();
+        }
+        return paths.isEmpty() ? null : new Batch(false, paths);
+    }
+
+    /** Records the children of a znode. Need not be called for a znode that no longer exists. */
+    public void recordChildren(String path, List<String> children) {
+        if (children.isEmpty()) {
+            leaves++;
+        } else if (batchHasDescended && unlisted.bytes() > bytesMax / STEP_SHARE) {
+            // Memory is short, so a later step takes this znode. One descent for each batch guarantees progress.
+            return;
+        } else {
+            batchHasDescended = true;
+            leavesMax += children.size() / STEP_SHARE;
+            unlisted.pushChildren(path, children);
+        }
+        listed.push(path);
+        listedChars += path.length() - path.lastIndexOf('/');
+    }
+
+    /** Records the result of a delete. Returns false if the deletion must fail with that error. */
+    public boolean recordDelete(String path, ErrorCode error) {
+        if (error == ErrorCode.NOT_EMPTY) {
+            hasGrown = retries > 0;
+            return hasGrown || isStep;
+        }
+        boolean gone = error == ErrorCode.OK || error == ErrorCode.NO_NODE;
+        deleted += error == ErrorCode.OK ? 1 : 0;
+        done |= gone && path.equals(top);
+        return gone;
+    }
+
+    /** Returns the number of znodes that this deletion has deleted. */
+    public int deleted() {
+        return deleted;
+    }
+
+    /** Returns whether the root of the subtree is gone. */
+    public boolean isDone() {
+        return done;
+    }
+}

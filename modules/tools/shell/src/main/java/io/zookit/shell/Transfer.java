@@ -1,0 +1,126 @@
+package io.zookit.shell;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.Baseline;
+import io.zookit.subtree.CounterAdvance;
+import io.zookit.subtree.PathStack;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SavedZnode;
+import io.zookit.subtree.SubtreeWriter;
+import io.zookit.subtree.WriteOptions;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+
+/** Passes the differences between two subtrees to a {@link SubtreeWriter}, for {@code cp} and {@code mirror}. */
+final class Transfer {
+    private final ClusterSubtree target;
+    private final boolean withAcl;
+    private final Report report = new Report();
+    private final SubtreeWriter writer;
+    private final CounterAdvance counters;
+
+    /** The znodes that exist only in the target, and their stats. */
+    private final PathStack surplus = new PathStack();
+
+    private final Deque<Stat> surplusStats = new ArrayDeque<>();
+
+    Transfer(ClusterSubtree target, boolean overwrites, boolean withAcl) {
+        this.target = target;
+        this.withAcl = withAcl;
+        WriteOptions.Mode mode = overwrites ? WriteOptions.Mode.OVERWRITE : WriteOptions.Mode.CREATE_MISSING;
+        this.writer = new SubtreeWriter(
+                target.session(), new WriteOptions(mode, withAcl, 0, false), Baseline.whenRead(), report);
+        this.counters = CounterAdvance.duringCopy(target.session(), writer);
+    }
+
+    /**
+     * Creates and changes znodes until the target contains the source.
+     *
+     * @throws CommandException if a znode was not written
+     */
+    void copy(Subtree source, boolean collectsSurplus) {
+        Iterator<Subtree.Entry> entries = source.entries();
+        // Sequence counters may differ even where the content is equal.
+        Iterator<Subtree.Entry> counted = new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return entries.hasNext();
+            }
+
+            @Override
+            public Subtree.Entry next() {
+                Subtree.Entry entry = entries.next();
+                counters.add(target.placed(entry));
+                return entry;
+            }
+        };
+        SubtreeComparison.of(counted, target.entries(), withAcl, (kind, entry) -> {
+            switch (kind) {
+                case CREATE -> writer.create(writable(entry));
+                case CHANGE -> writer.write(writable(entry));
+                case DELETE -> {
+                    if (collectsSurplus) {
+                        surplus.push(target.placed(entry).path());
+                        surplusStats.push(target.lastStat());
+                    }
+                }
+            }
+        });
+        writer.flush();
+        counters.finish();
+        requireNone(writeNotes());
+    }
+
+    private SavedZnode writable(Subtree.Entry entry) {
+        if (withAcl && entry.acl().isEmpty()) {
+            throw CommandException.failed(
+                    ErrorMessages.of(ErrorCode.INVALID_ACL, target.placed(entry).path()));
+        }
+        if (withAcl && entry.acl().stream().anyMatch(SavedZnode::isMasked)) {
+            throw CommandException.failed("The server hides passwords in the ACL of " + entry.relativePath()
+                    + ": use addauth with a user who has the permission ADMIN, or --no-acl.");
+        }
+        return target.placed(entry);
+    }
+
+    int surplusCount() {
+        return surplus.size();
+    }
+
+    /**
+     * Deletes the collected znodes, children first, and returns a summary of all changes.
+     *
+     * @throws CommandException if the result is incomplete
+     */
+    String finish() {
+        while (!surplus.isEmpty()) {
+            writer.delete(surplus.pop(), surplusStats.pop());
+        }
+        writer.flush();
+        requireNone(writeNotes());
+        requireNone(counters.notes("Setting a counter requires a Zookit server and the permission ADMIN."));
+        return summary();
+    }
+
+    private List<String> writeNotes() {
+        return report.notes("Use cp -f to overwrite persistent znodes.");
+    }
+
+    private String summary() {
+        return TransferCommand.text(
+                report.count(Action.CREATE), report.count(Action.UPDATE), report.count(Action.DELETE));
+    }
+
+    private void requireNone(List<String> notes) {
+        if (!notes.isEmpty()) {
+            String first = report.firstFailure()
+                    .map(failure -> ErrorMessages.of(failure.code(), failure.path()) + "\n")
+                    .orElse("");
+            throw CommandException.failed(first + String.join("\n", notes) + "\nIncomplete: " + summary());
+        }
+    }
+}
