@@ -20,6 +20,7 @@ import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
@@ -426,6 +427,7 @@ class ConsoleIT {
         browser.until("[...document.querySelectorAll('.diff')].some(diff => diff.textContent.includes("
                 + Chromium.quoted("-old\n+" + MARKUP) + "))");
         assertEquals(0, browser.value("document.querySelectorAll('main img').length"));
+        browser.awaitText("#deletions", "/lost2");
         browser.screenshot("history");
         browser.click(".changes button", "Undelete");
         browser.awaitText("dialog", "To be restored2");
@@ -434,6 +436,52 @@ class ConsoleIT {
         browser.awaitText("#notice", "Restored 2 znodes");
         browser.until(CHOSEN + ".includes('lost')");
         assertEquals(MARKUP, new String(zk.getData("/lost/limit", false, null), StandardCharsets.UTF_8));
+        logOut();
+    }
+
+    @Test
+    void oneOfSeveralDeletionsIsChosenFromTheList() throws Exception {
+        ZooKeeper zk = client.zk();
+        for (String path : List.of("/locks/jobs", "/locks/jobs/old", "/locks/jobs/old/a")) {
+            create(zk, path, "");
+        }
+        ZKUtil.deleteRecursive(zk, "/locks/jobs/old");
+        create(zk, "/locks/jobs/done", "");
+        zk.delete("/locks/jobs/done", -1);
+        logIn();
+        open("history/locks/jobs");
+        browser.awaitText("#deletions tbody tr:last-child", "/locks/jobs/old2");
+        assertEquals(2, browser.value("document.querySelectorAll('#deletions tbody tr').length"));
+        browser.click("#deletions tr:last-child button", "Undelete");
+        browser.click("dialog button", "Restore");
+        browser.awaitText("#notice", "Restored 2 znodes.");
+        assertEquals(List.of("old"), zk.getChildren("/locks/jobs", false));
+        logOut();
+    }
+
+    @Test
+    void anOverwrittenValueIsRevertedUnlessItChangesAgain() throws Exception {
+        ZooKeeper zk = client.zk();
+        create(zk, "/locks/limit", MARKUP);
+        zk.setData("/locks/limit", Client.bytes("wrong"), -1);
+        logIn();
+        open("history/locks/limit");
+        browser.click(".changes button", "Revert");
+        browser.awaitText("dialog", MARKUP.substring(0, MARKUP.indexOf('>')));
+        zk.setData("/locks/limit", Client.bytes("newer"), -1);
+        browser.click("dialog button", "Revert");
+        browser.awaitText("dialog", "modified by another client");
+        assertEquals("newer", Client.text(zk.getData("/locks/limit", false, null)));
+        browser.click("dialog button", "Cancel");
+
+        browser.click(".changes button", "Revert");
+        browser.awaitText("dialog", "was written again");
+        browser.screenshot("revert");
+        browser.click("dialog button", "Revert");
+        browser.awaitText("#notice", "Reverted /locks/limit");
+        assertEquals(MARKUP, Client.text(zk.getData("/locks/limit", false, null)));
+        // Leave the history, which requires a login.
+        value("/locks/limit");
         logOut();
     }
 

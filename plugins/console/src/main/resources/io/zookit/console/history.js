@@ -1,10 +1,13 @@
-// The changes of a znode or subtree with their diffs, and the undelete dialog.
+// The deletions and changes of a znode or subtree, and the dialogs that undo them.
 
 import {ask, element, notice, told} from './dom.js';
 import {count, dateTime, plural, sentence} from './format.js';
 import {get, post} from './server.js';
+import {bytesOf, read} from './values.js';
 
 const PAGE = 50;
+const DELETIONS_SHOWN = 5;
+const DELETIONS_MAX = 1000;
 const PATHS_SHOWN = 8;
 const OPERATIONS = {
   create: {label: 'Created', tone: 'good'},
@@ -24,13 +27,13 @@ function aclDiff({aclBefore, aclAfter}) {
     ...after.filter(entry => !before.includes(entry)).map(entry => `+${entry}`)];
 }
 
-/** Resolves to a message if the subtree was restored. Shows the result of a dry run first. */
+/** Resolves to a message, a path to show and whether the result is complete, unless the user cancels. Shows the result of a dry run first. */
 export async function undelete(path, parameters = {}) {
   notice(`Searching the history for the deletion of ${path}…`, true);
   const plan = await post('undelete', {path, ...parameters});
   notice('');
   const {deletion} = plan;
-  return ask(`Undelete ${path}?`, [
+  return ask(`Undelete ${deletion.root}?`, [
     element('p', {}, `Session ${deletion.session} deleted ${plural(deletion.znodes, 'znode')} at ${dateTime(deletion.time)}. `
       + 'Undelete restores the state just before that, and changes no other znode.'),
     element('dl', {}, [['To be restored', plan.created], ['Existing, left as they are', plan.existing], ['Ephemeral, not restored', plan.ephemeral]]
@@ -40,9 +43,27 @@ export async function undelete(path, parameters = {}) {
     [...plan.notes, ...plan.warnings].map(note => element('p', {class: 'callout warn'}, sentence(note))),
   ], `Restore ${plural(plan.created, 'znode')}`, async () => {
     const result = await post('undelete', {path, ...parameters, dryRun: false, deletion: deletion.lastZxid});
-    const notes = result.notes.filter(note => !plan.notes.includes(note)).map(sentence);
-    return [`Restored ${plural(result.created, 'znode')}.`, ...notes].join(' ');
+    const message = [`Restored ${plural(result.created, 'znode')}${result.complete ? '' : ', but the result is incomplete'}.`, ...result.notes.map(sentence)].join(' ');
+    return {message, path: deletion.root, complete: result.complete};
   }, {cancelable: false});
+}
+
+/** Sets a znode to its value before a change, unless it changes while the dialog is open. Resolves to null if the user cancels. */
+async function revert({path, zxid, time}) {
+  const {znodes: [earlier]} = await get('earlier', {path, at: `0x${(BigInt(zxid) - 1n).toString(16)}`});
+  const current = await get('znode', {path});
+  const value = (label, data) => [element('h3', {}, label), element('pre', {tabindex: 0, 'aria-label': label}, read(bytesOf(data ?? '')).shown || '(empty)')];
+  return ask(`Revert ${path}?`, [
+    current.mzxid !== zxid && element('p', {class: 'callout warn'}, `This znode was written again at ${dateTime(current.mtime)}. Reverting replaces that value too.`),
+    value('Current value', current.data),
+    value(`Value before ${dateTime(time)}`, earlier.data),
+  ], 'Revert', async () => {
+    // The version alone does not reveal a znode that was deleted and created again.
+    if ((await get('znode', {path})).mzxid !== current.mzxid) {
+      throw new Error(`${path} was modified by another client.`);
+    }
+    await post('set', {path, version: current.version, ...earlier.data === null ? {noData: true} : {}}, bytesOf(earlier.data ?? ''));
+  }, {danger: true, wide: true, cancelable: false});
 }
 
 export class HistoryView {
@@ -54,12 +75,13 @@ export class HistoryView {
     this.recursive = element('input', {type: 'checkbox', checked: true, change: () => this.reload()});
     this.range = element('p', {class: 'kind'});
     this.state = element('p', {role: 'status'});
+    this.deletions = element('div', {id: 'deletions', class: 'stack', hidden: true});
     this.list = element('ol', {class: 'changes'});
     this.more = element('button', {hidden: true, click: () => this.load(this.oldest)}, 'Load older changes');
     this.box = element('div', {id: 'history', class: 'stack'},
       element('div', {class: 'actions'}, element('label', {class: 'choice'}, this.recursive, 'Include descendants'),
         element('button', {click: () => this.reload()}, 'Refresh'), this.range),
-      this.list, this.state, element('div', {}, this.more));
+      this.deletions, this.list, this.state, element('div', {}, this.more));
   }
 
   reload() {
@@ -76,13 +98,44 @@ export class HistoryView {
       const page = await get('history', {path: this.path, recursive: this.recursive.checked, limit: PAGE, ...before ? {before} : {}});
       if (run === this.run) {
         this.append(page);
+        await (before || this.loadDeletions(DELETIONS_SHOWN));
       }
     } catch (failure) {
       if (run === this.run) {
         this.state.className = 'callout warn';
         this.state.textContent = failure.message;
         this.more.hidden = !before;
+        // Listing the deletions needs little memory, so it also works for a subtree that is too large for the changes.
+        await (failure.status === 413 && told(() => this.loadDeletions(DELETIONS_SHOWN)));
       }
+    }
+  }
+
+  async loadDeletions(limit) {
+    const {deletions, more} = await get('deletions', {path: this.path, limit});
+    const row = deletion => element('tr', {},
+      element('td', {}, dateTime(deletion.time)),
+      element('td', {class: 'mono'}, deletion.session),
+      element('td', {class: 'mono path'}, deletion.root),
+      element('td', {}, count(deletion.znodes)),
+      element('td', {}, this.restore && element('button', {click: () => told(() => this.restore(this.path, {deletion: deletion.lastZxid}))}, 'Undelete')));
+    const older = limit < DELETIONS_MAX
+      ? element('button', {click: () => told(() => this.loadDeletions(DELETIONS_MAX))}, 'Load older deletions')
+      : element('p', {class: 'kind'}, 'zkTool.sh undelete --list shows older deletions.');
+    this.deletions.hidden = deletions.length === 0;
+    this.deletions.replaceChildren(
+      element('h3', {}, 'Recent deletions'),
+      element('div', {class: 'card grid'}, element('table', {},
+        element('thead', {}, element('tr', {}, ['Time', 'Session', 'Root path', 'Znodes', ''].map(label => element('th', {scope: 'col'}, label)))),
+        element('tbody', {}, deletions.map(row)))),
+      ...more ? [element('div', {}, older)] : [],
+      element('h3', {}, 'Changes'));
+  }
+
+  async revert(change) {
+    if (await revert(change)) {
+      await this.reload();
+      notice(`Reverted ${change.path}.`, true);
     }
   }
 
@@ -100,6 +153,7 @@ export class HistoryView {
   item(change) {
     const {label, tone} = OPERATIONS[change.operation] ?? {label: change.operation, tone: 'none'};
     const lines = change.operation === 'setACL' ? aclDiff(change) : change.diff ?? [];
+    const revertible = this.restore && change.operation === 'setData' && change.bytesBefore != null;
     // The search for the deletion starts just after this change, so that a later one is not restored instead.
     const before = `0x${(BigInt(change.zxid) + 1n).toString(16)}`;
     const restorable = this.restore && change.operation === 'delete' && change.type !== 'ephemeral';
@@ -107,6 +161,7 @@ export class HistoryView {
       element('div', {class: 'actions'},
         element('span', {class: `badge ${tone}`}, label),
         element('strong', {class: 'mono path'}, change.path),
+        revertible && element('button', {click: () => told(() => this.revert(change))}, 'Revert'),
         restorable && element('button', {click: () => told(() => this.restore(change.path, {before}))}, 'Undelete')),
       element('p', {class: 'kind'}, [dateTime(change.time), `zxid ${change.zxid}`, `session ${change.session}`,
         change.version != null && `version ${change.version}`, change.multi && 'in a multi', change.binary && 'binary'].filter(Boolean).join(' · ')),

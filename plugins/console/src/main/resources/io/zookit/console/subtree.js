@@ -153,6 +153,8 @@ function confirmImport({file, parameters, counts}) {
   return ask(`Import ${file.name} into ${parameters.path}?`, [
     element('dl', {}, [['New znodes', counts.missing], ['Existing, with different content', counts.different], ['Existing and identical', counts.identical]]
       .map(([label, number]) => [element('dt', {}, label), element('dd', {}, count(number))])),
+    counts.unwritable > 0 && element('p', {class: 'callout warn'},
+      `${plural(counts.unwritable, 'znode')} cannot be created or overwritten: a permission is missing, an ACL is invalid, or the parent is ephemeral.`),
     counts.different > 0 && choice('replace', `Overwrite the ${plural(counts.different, 'znode')} with different content`),
     element('p', {class: 'kind'}, 'Nothing is deleted. The import is not atomic; if it is interrupted, run it again.'),
     progress,
@@ -160,8 +162,10 @@ function confirmImport({file, parameters, counts}) {
     const replace = form.has('replace');
     const written = await importStep(file, {...parameters, step: replace ? 'replace' : 'create'}, 'Writing', progress, signal);
     const {refused} = await importStep(file, {...parameters, step: 'counters'}, 'Setting sequence counters', progress, signal);
+    const kept = written.different - written.overwritten;
     const message = `Created ${plural(written.missing, 'znode')}`
-      + (written.different ? `, and ${replace ? 'overwrote' : 'kept'} ${count(written.different)} with different content.` : '.')
+      + (written.overwritten ? `, and overwrote ${count(written.overwritten)} with different content` : '')
+      + (kept ? `, and kept ${count(kept)} with different content.` : '.')
       + (refused ? ` Could not raise ${plural(refused, 'sequence counter')}, which requires the Create, Delete and Admin permissions; sequential creates there may fail.` : '');
     return {path: parameters.path, message};
   });

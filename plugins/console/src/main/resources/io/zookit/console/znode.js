@@ -219,10 +219,10 @@ export class ZnodeView {
   }
 
   async undelete(path, parameters) {
-    const message = await undelete(path, parameters);
-    if (message) {
-      await this.navigate('znodes', path);
+    const result = await undelete(path, parameters);
+    if (result) {
+      await this.navigate('znodes', result.path);
+      notice(result.message, result.complete);
     }
-    notice(message, true);
   }
 }
