@@ -57,6 +57,35 @@ persistence:
   directory: ""
   logDirectory: ""
 
+# A CronJob that backs up all znodes. Set either existingClaim or rclone.destination. Protected znodes need superuser.secret.
+backup:
+  enabled: false
+  schedule: "0 3 * * *"
+  # The number of backups to keep.
+  keep: 7
+  timeoutSeconds: 3600
+  # A PersistentVolumeClaim. The chart does not create it, so it outlives the release.
+  existingClaim: ""
+  rclone:
+    # REMOTE:PATH, such as store:bucket/zookit.
+    destination: ""
+    # A Secret with the environment variables that define the remote, such as RCLONE_CONFIG_STORE_TYPE.
+    secret: ""
+    image: docker.io/rclone/rclone:1.73.3
+  # For credentials that the cloud provider assigns to a service account.
+  serviceAccountName: ""
+  # The connect string. The default is NAME.NAMESPACE.svc, with TLS if tls.clients.secret is set.
+  servers: ""
+  # Environment variables of zkTool.sh. ZK_SERVER_HEAP is its heap in MB, by default half of the servers' heap.
+  env: {}
+
+# The pods of the size check and of backups. They use the servers' nodeSelector, tolerations, node affinity and priority class.
+jobs:
+  # If empty, the resources of the servers.
+  resources: {}
+  podLabels: {}
+  podAnnotations: {}
+
 # The number of the first server.
 firstId: 1
 
@@ -92,3 +121,5 @@ podSecurityContext:
 
 nameOverride: ""
 fullnameOverride: ""
+# The service in the host names of the pods, NAME-0.SERVICE. The default is NAME-headless. It cannot change after the installation.
+headlessServiceName: ""

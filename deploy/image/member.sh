@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
 # One member of an ensemble whose size changes: what the pods of the Helm chart run. A pod NAME-2 is the member with the third number.
 #
-#   member.sh start         writes the configuration and becomes the server; a member that is new to the ensemble joins it
+#   member.sh start         writes the configuration and becomes the server; a member that is new to the ensemble joins it.
+#                           While it leads, it removes the members of pods that were scaled away without leaving
 #   member.sh leave         before the end: a member that does not come back leaves the ensemble, a leader hands over
 #   member.sh check SIZE    whether the ensemble can be changed to this size; prints the quorum after each step. Exit code 1 when it cannot
+#   member.sh restore [OPTION]...   restores the backup on standard input as the user super; see zkTool.sh help restore
 #
 #   ZOO_MEMBER_CONFIG       a directory with zoo.cfg, without server lines, and with the file members, the size of the ensemble
 #   ZOO_MEMBER_DOMAIN       members are found at NAME-0.DOMAIN, NAME-1.DOMAIN, ...
@@ -34,6 +36,7 @@ export ZOOCFGDIR="${TMPDIR:-/tmp}/zookeeper-conf"
 password_file="$ZOOCFGDIR/super"
 joining="$ZOOCFGDIR/joining"
 leaving="$ZOOCFGDIR/leaving"
+account=/var/run/secrets/kubernetes.io/serviceaccount
 
 ordinal="${name##*-}"
 case "$ordinal" in
@@ -75,19 +78,32 @@ quorum() {
   echo "$(($1 / 2 + 1)) of $1"
 }
 
-# Runs "zkTool.sh COMMAND..." against this server as the user super; the last argument is the command's operand, or empty. JVMFLAGS is cleared
+# Sets server and the environment of zkTool.sh for a connection to this server as the user super; the argument has JVM options. JVMFLAGS is cleared
 # because it holds the server's options. If clients must authenticate, the password alone may not suffice, so the server's certificate is used too.
-tool() {
-  local server="${address:-127.0.0.1}:$port" operand="${*: -1}" tls="" trusted
+become_super() {
+  local tls="" trusted
+  server="${address:-127.0.0.1}:$port"
   trusted="$(configured ssl.trustStore.location)"
   if [ "$(configured enforce.auth.enabled)" = true ] && [ -n "$trusted" ]; then
     server="127.0.0.1:$(configured secureClientPort)"
     tls="-Dzookeeper.client.secure=true -Dzookeeper.ssl.hostnameVerification=false"
     tls="$tls -Dzookeeper.ssl.keyStore.location=$(configured ssl.keyStore.location) -Dzookeeper.ssl.trustStore.location=$trusted"
   fi
-  ZK_AUTH="digest:super:$(< "$password_file")" JVMFLAGS="" \
-    CLIENT_JVMFLAGS="-Xmx32m -XX:TieredStopAtLevel=1 $tls ${CLIENT_JVMFLAGS:-}" \
-    timeout 60 "$bin/zkTool.sh" "${@:1:$#-1}" --timeout 10 "$server" ${operand:+"$operand"}
+  ZK_AUTH="digest:super:$(< "$password_file")"
+  export ZK_AUTH JVMFLAGS="" CLIENT_JVMFLAGS="$1 $tls ${CLIENT_JVMFLAGS:-}"
+}
+
+# Runs "zkTool.sh COMMAND..." against this server; the last argument is the command's operand, or empty.
+tool() (
+  operand="${*: -1}"
+  become_super "-Xmx32m -XX:TieredStopAtLevel=1"
+  timeout 60 "$bin/zkTool.sh" "${@:1:$#-1}" --timeout 10 "$server" ${operand:+"$operand"}
+)
+
+# The tool shares the container's memory with the server.
+restore() {
+  become_super "-Xmx$((${ZK_SERVER_HEAP:-1000} / 4 + 32))m"
+  exec "$bin/zkTool.sh" restore - "$server" "$@"
 }
 
 hash_of() {
@@ -142,6 +158,7 @@ start() {
       trap 'rm -f "$joining"' EXIT
       join
     ) &
+    remove_departed_members &
   else
     end_when_others_come &
   fi
@@ -259,12 +276,47 @@ is_for_clients_at() {
 
 # How many members the StatefulSet is to have; nothing when that cannot be asked.
 wanted() {
-  local account=/var/run/secrets/kubernetes.io/serviceaccount host="${KUBERNETES_SERVICE_HOST:-}"
+  local host="${KUBERNETES_SERVICE_HOST:-}"
   [ -r "$account/token" ] || return 0
   case "$host" in *:*) host="[$host]" ;; esac
   wget -q -T 5 -t 2 -O - --ca-certificate="$account/ca.crt" --header="Authorization: Bearer $(< "$account/token")" \
     "https://$host:$KUBERNETES_SERVICE_PORT/apis/apps/v1/namespaces/$(< "$account/namespace")/statefulsets/${name%-*}/scale" \
     | tr -d ' \n' | sed -n 's/.*"spec":{"replicas":\([0-9]*\).*/\1/p' || true
+}
+
+# Prints the highest ordinal of a pod that is a voter or an observer. Members outside the StatefulSet are ignored.
+last_member() {
+  local entry
+  ask conf | while IFS= read -r entry; do
+    if [[ "$entry" =~ ^server\.([0-9]+)="${name%-*}"-([0-9]+)\."$ZOO_MEMBER_DOMAIN"[:.] ]] && ((BASH_REMATCH[1] == first + BASH_REMATCH[2])); then
+      echo "${BASH_REMATCH[2]}"
+    fi
+  done | sort -n | tail -n 1
+}
+
+# A container that is not running gets no preStop hook, so it cannot leave. In Kubernetes only the StatefulSet determines the size, because the
+# ConfigMap is updated late, and never after kubectl scale.
+remove_departed_members() {
+  local server="$$" last size warned=""
+  while sleep 5 && kill -0 "$server" 2> /dev/null && [ ! -e "$leaving" ]; do
+    [ "$(mode)" = leader ] || continue
+    last="$(last_member)"
+    if [ -z "$last" ] || [ "$last" = "$ordinal" ] || ready "$last"; then
+      continue
+    fi
+    if [ -r "$account/token" ]; then size="$(wanted)"; else size="$(cat "$ZOO_MEMBER_CONFIG/members" || true)"; fi
+    if [ -z "$size" ]; then
+      [ -n "$warned" ] || echo "server $((first + last)) is not serving, and the replica count is 0 or cannot be read; it stays a member" >&2
+      warned=yes
+      continue
+    fi
+    warned=""
+    if [ "$size" -gt 1 ] && [ "$last" -ge "$size" ]; then
+      echo "server $((first + last)) is not serving, and there are only $size replicas; removing it from the ensemble"
+      # The tool cannot check the other members if their client ports are closed. The leader still rejects a membership without a quorum.
+      tool member remove --force "$((first + last))" || echo "server $((first + last)) could not be removed; retrying" >&2
+    fi
+  done
 }
 
 # What is said here goes to the log of the pod.
@@ -310,7 +362,7 @@ leave_for_good() {
     fi
     sleep 1
   done
-  echo "server $id is still a member: remove it with zkTool.sh member remove $id" >&2
+  echo "server $id could not leave; the leader removes it after it has stopped" >&2
 }
 
 # What a member answers to a request for a page, by its place.
@@ -383,8 +435,9 @@ enough() {
 case "${1:-}" in
   start | leave) "$1" ;;
   check) check "$2" ;;
+  restore) restore "${@:2}" ;;
   *)
-    echo "Usage: $0 {start|leave|check SIZE}" >&2
+    echo "Usage: $0 {start|leave|check SIZE|restore [OPTION]...}" >&2
     exit 2
     ;;
 esac

@@ -117,3 +117,10 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A certificate of {{ $labels.instance }} ends in {{ $value | humanize }} days."
+      # For the Helm chart's daily backup; needs kube-state-metrics. A job that has never succeeded counts from its creation.
+      - alert: ZooKeeperBackupTooOld
+        expr: 'time() - (kube_cronjob_status_last_successful_time{cronjob=~".+-zk-backup"} or kube_cronjob_created{cronjob=~".+-zk-backup"}) > 26 * 3600'
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.cronjob }} has not completed a backup for {{ $value | humanizeDuration }}."

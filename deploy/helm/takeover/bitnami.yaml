@@ -4,3 +4,18 @@ firstId: 1
 persistence:
   name: data
   directory: data
+
+# The owner of the files. Some kinds of volume ignore fsGroup.
+podSecurityContext:
+  runAsUser: 1001
+  runAsGroup: 1001
+  fsGroup: 1001
+
+heap: 1024
+resources:
+  limits:
+    memory: 2Gi
+
+tls:
+  clients:
+    port: 3181

@@ -4,3 +4,14 @@
 firstId: 0
 persistence:
   name: data
+
+# The default of the official image.
+heap: 1000
+resources:
+  limits:
+    memory: 2Gi
+
+config:
+  autopurge.purgeInterval: 24
+  electionPortBindRetry: 10
+  quorumListenOnAllIPs: true

@@ -10,6 +10,13 @@
 {{- end -}}
 {{- end -}}
 
+{{/* The headless service, which is part of each pod's host name. An existing StatefulSet cannot change it. */}}
+{{- define "zookit.headless" -}}
+{{- $name := include "zookit.name" . -}}
+{{- $existing := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- dig "spec" "serviceName" (default (printf "%s-headless" $name) .Values.headlessServiceName) $existing -}}
+{{- end -}}
+
 {{/* By these a service finds its pods; they never change. */}}
 {{- define "zookit.selector" -}}
 app.kubernetes.io/name: zookit

@@ -18,12 +18,62 @@ capabilities:
   drop: [ALL]
 {{- end -}}
 
+{{/* The settings that the servers and the jobs share. */}}
+{{- define "zookit.podSettings" -}}
+securityContext:
+  {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{ include "zookit.pullSecrets" . }}
+{{- range $key := list "nodeSelector" "tolerations" "priorityClassName" }}
+{{- with get $.Values $key }}
+{{ dict $key . | toYaml }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/* The pod template of a job, without containers and volumes. Takes the root context and the name of the component. */}}
+{{- define "zookit.jobPod" -}}
+{{- $root := first . -}}
+{{- $jobs := default dict $root.Values.jobs -}}
+metadata:
+  labels:
+    {{- include "zookit.labels" $root | nindent 4 }}
+    app.kubernetes.io/component: {{ last . }}
+    {{- range $key, $value := $jobs.podLabels }}
+    {{ $key | quote }}: {{ include "zookit.text" $value | quote }}
+    {{- end }}
+  {{- with $jobs.podAnnotations }}
+  annotations:
+    {{- range $key, $value := . }}
+    {{ $key | quote }}: {{ include "zookit.text" $value | quote }}
+    {{- end }}
+  {{- end }}
+spec:
+  restartPolicy: Never
+  automountServiceAccountToken: false
+  enableServiceLinks: false
+  {{- include "zookit.podSettings" $root | nindent 2 }}
+  {{- /* The servers' pod anti-affinity could exclude every node. */}}
+  {{- with ($root.Values.affinity).nodeAffinity }}
+  affinity:
+    nodeAffinity:
+      {{- toYaml . | nindent 6 }}
+  {{- end }}
+{{- end -}}
+
+{{- define "zookit.jobContainer" -}}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+resources:
+  {{- default .Values.resources (.Values.jobs).resources | toYaml | nindent 2 }}
+securityContext:
+  {{- include "zookit.containerSecurity" . | nindent 2 }}
+{{- end -}}
+
 {{/* What member.sh needs to know in order to find all members. */}}
 {{- define "zookit.memberEnvironment" -}}
 - name: ZOO_MEMBER_CONFIG
   value: /etc/zookit
 - name: ZOO_MEMBER_DOMAIN
-  value: {{ include "zookit.name" . }}-headless.{{ .Release.Namespace }}.svc
+  value: {{ include "zookit.headless" . }}.{{ .Release.Namespace }}.svc
 - name: ZOO_MEMBER_FIRST_ID
   value: {{ .Values.firstId | quote }}
 - name: ZOO_CLIENT_PORT
@@ -46,6 +96,10 @@ capabilities:
   value: /tmp/logs
 - name: ZK_SERVER_HEAP
   value: {{ .Values.heap | quote }}
+{{- include "zookit.superPassword" . }}
+{{- end -}}
+
+{{- define "zookit.superPassword" -}}
 {{- with .Values.superuser }}
 {{- if .secret }}
 - name: ZOO_SUPER_PASSWORD

@@ -1,13 +1,4 @@
-apiVersion: v1
-kind: Service
-metadata:
-  name: {{ include "zookit.name" . | quote }}
-  labels:
-    {{- include "zookit.labels" . | nindent 4 }}
-spec:
-  selector:
-    {{- include "zookit.selector" . | nindent 4 }}
-  ports:
+{{- define "zookit.clientServicePorts" }}
     {{- if not .Values.tls.clients.only }}
     - name: client
       port: 2181
@@ -18,12 +9,24 @@ spec:
       port: {{ .Values.tls.clients.port }}
       targetPort: client-tls
     {{- end }}
+{{- end -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "zookit.name" . | quote }}
+  labels:
+    {{- include "zookit.labels" . | nindent 4 }}
+spec:
+  selector:
+    {{- include "zookit.selector" . | nindent 4 }}
+  ports:
+    {{- include "zookit.clientServicePorts" . }}
 ---
 # The names of the servers for each other, also of those that are not ready: without a leader none is.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "zookit.name" . }}-headless
+  name: {{ include "zookit.headless" . | quote }}
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
     app.kubernetes.io/component: servers
@@ -33,6 +36,7 @@ spec:
   selector:
     {{- include "zookit.selector" . | nindent 4 }}
   ports:
+    {{- include "zookit.clientServicePorts" . }}
     - name: quorum
       port: 2888
     - name: election

@@ -1,5 +1,6 @@
-# Before an upgrade changes anything: whether the ensemble stands the change of its size. It reads the size of before from the
-# configuration that is still there. An upgrade that leaves the size goes on in any case.
+{{- $existing := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "zookit.name" .) }}
+{{- if ne (dig "spec" "replicas" -1 $existing | int) (int .Values.replicas) }}
+# Checks that the ensemble keeps its quorum while its size changes. Other upgrades and rollbacks do not run this job, so they need no spare quota.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -7,34 +8,23 @@ metadata:
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
   annotations:
-    helm.sh/hook: pre-upgrade,pre-rollback
+    helm.sh/hook: pre-upgrade
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
 spec:
   backoffLimit: 0
   activeDeadlineSeconds: 120
   template:
-    metadata:
-      labels:
-        {{- include "zookit.labels" . | nindent 8 }}
-        app.kubernetes.io/component: check
-    spec:
-      restartPolicy: Never
-      automountServiceAccountToken: false
-      {{- include "zookit.pullSecrets" . | nindent 6 }}
-      securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+    {{- include "zookit.jobPod" (list . "check") | nindent 4 }}
       containers:
         - name: check
           image: {{ include "zookit.image" . | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- include "zookit.jobContainer" . | nindent 10 }}
           command: [/opt/zookit/image/member.sh, check, {{ .Values.replicas | quote }}]
           env:
             {{- include "zookit.memberEnvironment" . | nindent 12 }}
             - name: ZOO_MEMBER_NAME
               value: {{ include "zookit.name" . }}-0
-          securityContext:
-            {{- include "zookit.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - name: configuration
               mountPath: /etc/zookit
@@ -43,3 +33,4 @@ spec:
           configMap:
             name: {{ include "zookit.name" . | quote }}
             optional: true
+{{- end }}

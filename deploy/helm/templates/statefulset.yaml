@@ -6,7 +6,7 @@ metadata:
   labels:
     {{- include "zookit.labels" . | nindent 4 }}
 spec:
-  serviceName: {{ include "zookit.name" . }}-headless
+  serviceName: {{ include "zookit.headless" . | quote }}
   replicas: {{ .Values.replicas }}
   # One after the other would wait for ever: the first is ready only with the second.
   podManagementPolicy: Parallel
@@ -33,24 +33,11 @@ spec:
       serviceAccountName: {{ include "zookit.name" . | quote }}
       automountServiceAccountToken: true
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      {{- include "zookit.pullSecrets" . | nindent 6 }}
+      {{- include "zookit.podSettings" . | nindent 6 }}
       {{- with include "zookit.affinity" . }}
       affinity:
         {{- . | nindent 8 }}
       {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . | quote }}
-      {{- end }}
-      securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
       containers:
         - name: zookit
           image: {{ include "zookit.image" . | quote }}

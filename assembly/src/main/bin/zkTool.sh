@@ -21,6 +21,8 @@ elif [ "$*" = "help takeover" ]; then
   set -- takeover --help
 fi
 java_command=("$JAVA")
+# Java prints its warnings on standard output, which may carry a backup.
+[ "$1" != backup ] || java_command+=("-Xlog:all=off:stdout" "-Xlog:all=warning:stderr" "-XX:+DisplayVMOutputToStderr")
 if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
   java_command+=("--enable-native-access=io.zookit.kernel")
 fi

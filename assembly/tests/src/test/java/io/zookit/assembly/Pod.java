@@ -109,6 +109,12 @@ final class Pod implements AutoCloseable {
         }
     }
 
+    /** Pipes a backup into the documented restore command. */
+    Running restore(Path backup) throws IOException {
+        Path script = Distribution.built().directory().resolve("image/member.sh");
+        return run(List.of("sh", "-c", "cat \"$1\" | \"$0\" restore", script.toString(), backup.toString()), Map.of());
+    }
+
     /** An answer on the pod's own loopback. */
     String word(String word) throws Exception {
         String script = "exec 3<> /dev/tcp/127.0.0.1/2181 && printf %s \"$0\" >&3 && cat <&3";

@@ -1,0 +1,56 @@
+#!/bin/sh
+# The two steps of the backup job. They run in different images, so this script uses only POSIX sh.
+#
+#   backup.sh take SERVERS            writes a backup to $TMPDIR, and verifies it
+#   backup.sh volume DIRECTORY        stores that backup in a directory
+#   backup.sh rclone REMOTE:PATH      stores it with rclone
+#
+# The stored file is named $BACKUP_PREFIX-TIME.zkb. Once it is complete, all but the newest $BACKUP_KEEP files of this form are deleted.
+set -eu
+export LC_ALL=C
+staged="${TMPDIR:-/tmp}/backup.zkb"
+
+volume_put() {
+  rm -f "$target$BACKUP_PREFIX.part"
+  cp "$staged" "$target$BACKUP_PREFIX.part"
+  sync "$target$BACKUP_PREFIX.part"
+  mv "$target$BACKUP_PREFIX.part" "$target$1"
+  # Some network volumes cannot sync a single directory.
+  sync -f "$target"
+}
+volume_list() { ls "$target"; }
+volume_delete() { rm "$target$1"; }
+
+# rclone makes a file visible only when it is complete.
+rclone_put() { rclone copyto "$staged" "$target$1"; }
+rclone_list() { rclone lsf --files-only "$target"; }
+rclone_delete() { rclone deletefile "$target$1"; }
+
+store() {
+  case "$2" in
+    *[:/]) target="$2" ;;
+    *) target="$2/" ;;
+  esac
+  name="$BACKUP_PREFIX-$(date -u +%Y%m%dT%H%M%SZ).zkb"
+  "${1}_put" "$name"
+  echo "Stored $target$name"
+  files="$("${1}_list")"
+  # The new backup is kept even if a wrong clock has given others a later time.
+  expired="$(printf '%s\n' "$files" | grep -Ex "$BACKUP_PREFIX-[0-9]{8}T[0-9]{6}Z\.zkb" | grep -Fvx "$name" | sort -r | tail -n "+$BACKUP_KEEP")"
+  for file in $expired; do
+    "${1}_delete" "$file"
+    echo "Deleted $target$file"
+  done
+}
+
+case "$#:${1:-}" in
+  2:take)
+    zkTool.sh backup "$2" "$staged"
+    zkTool.sh verify "$staged"
+    ;;
+  2:volume | 2:rclone) store "$@" ;;
+  *)
+    echo "Usage: $0 {take SERVERS|volume DIRECTORY|rclone REMOTE:PATH}" >&2
+    exit 2
+    ;;
+esac
