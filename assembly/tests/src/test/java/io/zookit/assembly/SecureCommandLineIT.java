@@ -138,6 +138,17 @@ class SecureCommandLineIT {
                 assertContains(
                         run(0, flags, "zkCli.sh", "-server", server.connectString(), "whoami"),
                         "sasl: alice@" + SaslClientsIT.REALM);
+
+                String login = "Client { com.sun.security.auth.module.Krb5LoginModule required %s=\"%s\"; };";
+                Files.writeString(
+                        client, login.formatted("useTicketCache=true ticketCache", directory.resolve("none")));
+                String anonymous = run(0, flags, "zkCli.sh", "-server", server.connectString(), "ls", "/");
+                assertContains(anonymous, "continuing without a login");
+                assertContains(anonymous, "[zookeeper]");
+
+                Files.writeString(
+                        client, login.formatted("useKeyTab=true principal=alice keyTab", directory.resolve("none")));
+                assertContains(run(1, flags, "zkCli.sh", "-server", server.connectString(), "ls", "/"), "Check keyTab");
             }
         }
     }

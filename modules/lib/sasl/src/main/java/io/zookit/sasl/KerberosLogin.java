@@ -8,6 +8,7 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
+import javax.security.auth.login.CredentialNotFoundException;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.slf4j.Logger;
@@ -72,8 +73,10 @@ final class KerberosLogin {
     /** Wraps a login failure. The causes distinguish an unreachable KDC from a misconfigured login. */
     static LoginException failure(LoginSection section, LoginException refused) {
         String reason = refused.getMessage() == null ? String.valueOf(refused.getCause()) : refused.getMessage();
-        LoginException failure = new LoginException("the login of " + section + " has failed: " + reason
-                + ". Check keyTab and principal, and that the KDC is reachable");
+        String message = "the login of " + section + " has failed: " + reason;
+        LoginException failure = section.usesOnlyTicketCache()
+                ? new CredentialNotFoundException(message + ". Run kinit to obtain a ticket")
+                : new LoginException(message + ". Check keyTab and principal, and that the KDC is reachable");
         // A KDC that is located through DNS may be found once DNS is available, so treat this as an I/O error.
         failure.initCause(reason.contains("Cannot locate KDC") ? new IOException(reason, refused) : refused);
         return failure;

@@ -139,6 +139,16 @@ public final class LoginSection {
         return !modules.isEmpty();
     }
 
+    /** Returns whether the ticket cache is the only source of Kerberos credentials. */
+    boolean usesOnlyTicketCache() {
+        return modules.stream()
+                .allMatch(module -> isEnabled(module, "useTicketCache") && !isEnabled(module, "useKeyTab"));
+    }
+
+    private static boolean isEnabled(AppConfigurationEntry module, String option) {
+        return Boolean.parseBoolean(String.valueOf(module.getOptions().get(option)));
+    }
+
     Map<String, String> users() {
         return users;
     }

@@ -13,12 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javax.security.auth.login.CredentialNotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a running shell: its client, history, current znode and streams. Dispatches commands. */
@@ -50,7 +52,7 @@ final class Shell implements AutoCloseable {
 
     private final Map<String, Command> commands = new TreeMap<>();
     private final List<String> history = new ArrayList<>();
-    private final ClientOptions options;
+    private ClientOptions options;
     private final Settings settings;
     private final InputStream in;
     private final PrintStream out;
@@ -327,12 +329,29 @@ final class Shell implements AutoCloseable {
         disconnect();
         servers = where;
         state = SessionState.CONNECTING;
-        client = Client.connect(
-                options.withServers(where).withStateListener(this::changed).withTroubleListener(this::warn));
+        client = open(where);
         // The credentials were meant for the servers on the command line, so the connect command does not send them
         // to others.
         if (where.equals(options.servers())) {
             authenticate(client);
+        }
+    }
+
+    /** Opens a client. Like ZooKeeper's shell, this one continues without a login if the user has no Kerberos ticket. */
+    private Client open(String where) {
+        try {
+            return Client.connect(
+                    options.withServers(where).withStateListener(this::changed).withTroubleListener(this::warn));
+        } catch (IllegalArgumentException failure) {
+            if (!(failure.getCause() instanceof CredentialNotFoundException)) {
+                throw failure;
+            }
+            err.println("Warning: the Kerberos ticket cache has no valid ticket; continuing without a login."
+                    + " To log in, run kinit and restart the shell.");
+            Map<String, String> properties = new HashMap<>(options.properties());
+            properties.put("zookeeper.sasl.client", "false");
+            options = options.withProperties(properties);
+            return open(where);
         }
     }
 
