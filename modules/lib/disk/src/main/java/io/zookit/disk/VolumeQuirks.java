@@ -1,9 +1,9 @@
 package io.zookit.disk;
 
+import io.zookit.model.SyncErrors;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +15,6 @@ import org.slf4j.LoggerFactory;
 final class VolumeQuirks {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeQuirks.class);
 
-    /** Java exposes an errno only as text. These are EINVAL, ENOTSUP (glibc and musl) and ENOSYS. */
-    private static final List<String> UNSUPPORTED =
-            List.of("Invalid argument", "Operation not supported", "Not supported", "Function not implemented");
-
     private final AtomicBoolean warnedAboutSync = new AtomicBoolean();
     private final AtomicBoolean warnedAboutSize = new AtomicBoolean();
 
@@ -26,7 +22,7 @@ final class VolumeQuirks {
     void directorySyncFailed(Path directory, IOException failure) throws IOException {
         String message = String.valueOf(failure.getMessage());
         // A FileSystemException comes from opening the directory, not from the sync.
-        if (failure instanceof FileSystemException || UNSUPPORTED.stream().noneMatch(message::startsWith)) {
+        if (failure instanceof FileSystemException || !SyncErrors.isUnsupported(failure)) {
             throw failure;
         }
         if (!warnedAboutSync.getAndSet(true)) {

@@ -83,7 +83,8 @@ public final class IndexDirectory {
         if (!Files.isDirectory(directory)) {
             created.accept(Files.createDirectories(directory));
         }
-        if (directory.toFile().getUsableSpace() < FREE_BYTES_MIN) {
+        // A volume that reports no size has an unknown amount of free space.
+        if (directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < FREE_BYTES_MIN) {
             throw new IOException("less than " + (FREE_BYTES_MIN >> 20) + " MiB are free");
         }
         // Only the owner can read a temporary file. That is intended, because an index lists paths.

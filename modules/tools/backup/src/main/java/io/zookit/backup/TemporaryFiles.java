@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.model.SyncErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -30,6 +31,11 @@ final class TemporaryFiles {
         if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
                 directory.force(true);
+            } catch (IOException failure) {
+                // Backups often go to network volumes that can sync only files.
+                if (!SyncErrors.isUnsupported(failure)) {
+                    throw failure;
+                }
             }
         }
     }

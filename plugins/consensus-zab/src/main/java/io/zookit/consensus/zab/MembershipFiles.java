@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.model.SyncErrors;
 import io.zookit.wire.PropertiesText;
 import io.zookit.zab.Membership;
 import java.io.IOException;
@@ -149,6 +150,13 @@ final class MembershipFiles {
                 && directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel channel = FileChannel.open(directory)) {
                 channel.force(true);
+            } catch (IOException failure) {
+                if (!SyncErrors.isUnsupported(failure)) {
+                    throw failure;
+                }
+                LOG.warn(
+                        "The volume of {} cannot sync a directory, so a power failure may undo this update of the file",
+                        target);
             }
         }
     }
