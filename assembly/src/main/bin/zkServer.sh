@@ -207,8 +207,6 @@ build_java_command() {
     "-Dzookit.log.console=$console"
     "-Dzookit.log.rolling=$file"
     "-Dlogback.configurationFile=$logback"
-    # Netty's buffers are not events for Flight Recorder, which would be set up for them at each start.
-    "-Dio.netty.jfr.enabled=false"
     # Netty notes for one buffer in a hundred where it was used, to find buffers that are not given back. That is for tests.
     "-Dio.netty.leakDetection.level=disabled"
     # By default the optimizing compiler inlines most of the request path into each of its callers. These limits more than halve its CPU time,
