@@ -28,11 +28,14 @@ class ChartBackupIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @ValueSource(strings = {"backup.existingClaim=b", "backup.rclone.secret=s,backup.rclone.destination=store:/backups"})
+    @ValueSource(
+            strings = {"backup.existingClaim=b", "backup.rclone.secret=s,backup.rclone.destination=store:/backups"})
     void onlyAStoredBackupReplacesAnOlderOne(String destination) throws Exception {
         assumeTrue(!destination.contains("rclone") || Chart.program("rclone").isPresent(), "rclone is not installed");
         Chart chart = Chart.render(directory, "--set", "replicas=1,backup.enabled=true,backup.keep=2," + destination);
-        Files.writeString(directory.resolve("backup.sh"), Chart.text(chart.resource("ConfigMap", "-zk-backup"), "data", "backup.sh"));
+        Files.writeString(
+                directory.resolve("backup.sh"),
+                Chart.text(chart.resource("ConfigMap", "-zk-backup"), "data", "backup.sh"));
         Path backups = Files.createDirectory(directory.resolve("backups"));
         Files.createFile(backups.resolve(EXPIRED));
         for (String name : KEPT) {
@@ -56,7 +59,8 @@ class ChartBackupIT {
                 }
             }
             TreeSet<String> names = new TreeSet<>();
-            Distribution.list(backups).forEach(file -> names.add(file.getFileName().toString()));
+            Distribution.list(backups)
+                    .forEach(file -> names.add(file.getFileName().toString()));
             Path newest = backups.resolve(names.pollLast());
             assertEquals(KEPT, names);
 
@@ -69,14 +73,18 @@ class ChartBackupIT {
     }
 
     private Running run(Hosts hosts, Chart chart, String step) throws Exception {
-        Object container = Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec", step, 0);
+        Object container = Chart.at(
+                chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec", step, 0);
         Map<String, String> variables = new HashMap<>(Chart.environment(container));
         variables.put("PATH", Distribution.built().directory().resolve("bin") + ":" + System.getenv("PATH"));
         variables.put("TMPDIR", directory.toString());
         variables.put("RCLONE_CONFIG_STORE_TYPE", "local");
-        List<String> command = ((List<?>) Chart.at(container, "command")).stream()
-                .map(word -> word.toString().replace("/backups", directory + "/backups").replace("/scripts", directory.toString()))
-                .toList();
+        List<String> command = ((List<?>) Chart.at(container, "command"))
+                .stream()
+                        .map(word -> word.toString()
+                                .replace("/backups", directory + "/backups")
+                                .replace("/scripts", directory.toString()))
+                        .toList();
         return Running.start(directory, variables, hosts.on(0, command));
     }
 }

@@ -11,9 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
+import org.apache.zookeeper.common.X509Util;
+import org.apache.zookeeper.server.persistence.SnapStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code zkTool.sh check-config} with the distribution's plugins. */
 @Timeout(120)
@@ -90,5 +95,54 @@ class CheckConfigIT {
             assertTrue(text.contains("They were not compared"), text);
         }
         assertEquals("ZK", Files.readString(log));
+    }
+
+    /** The addresses in 192.0.2.0/24 are reserved for documentation. The check only tries to bind them. */
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.1, , 2, 192.0.2.1 cannot be bound",
+        "192.0.2.1, quorumListenOnAllIPs=true, 0, would start",
+        "0.0.0.0, , 0, would start",
+        "0.0.0.0, clientPortAddress=192.0.2.1, 2, client address 192.0.2.1 cannot be bound",
+        "localhost, , 0, localhost resolves to the loopback address"
+    })
+    void theOwnAddressMustBeUsable(String host, String setting, int exitCode, String message) throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("myid"), "1");
+        String text = check(
+                exitCode,
+                List.of(
+                        "clientPort=2181",
+                        "initLimit=5",
+                        "syncLimit=2",
+                        setting == null ? "" : setting,
+                        "server.1=" + host + ":2888:3888",
+                        "server.2=192.0.2.2:2888:3888",
+                        "server.3=192.0.2.3:2888:3888"));
+        assertTrue(text.contains(message), text);
+        assertEquals(host.equals("localhost"), text.contains("resolves to the loopback"), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SNAPPY, Want, TLS", "gzip, '', tlsv1.2", "CHECKED, NONE, SSL"})
+    void wordsThatApacheAcceptsAreAccepted(String compression, String clientAuth, String protocol) throws Exception {
+        // Apache ZooKeeper parses the values with these calls.
+        boolean compressed = SnapStream.StreamMode.fromString(compression) != SnapStream.StreamMode.CHECKED;
+        X509Util.ClientAuth.fromPropertyValue(clientAuth);
+        SSLContext.getInstance(protocol);
+
+        Keys keys = new Keys(directory.resolve("keys"));
+        Path secret = keys.secret("server", keys.issue("server"));
+        String text = check(
+                0,
+                List.of(
+                        "plugin.storage=files",
+                        "snapshot.compression.method=" + compression,
+                        "secureClientPort=2281",
+                        "ssl.keyStore.location=" + secret,
+                        "ssl.trustStore.location=" + secret,
+                        "ssl.handshakeDetectionTimeoutMillis=0",
+                        "ssl.clientAuth=" + clientAuth,
+                        "ssl.protocol=" + protocol));
+        assertEquals(!compressed, text.contains("snapshots are not compressed"), text);
     }
 }

@@ -78,11 +78,11 @@ class HelmChartIT {
                 "replicas=many",
                 "replica=3",
                 "tls.clients.only=true",
-"backup.enabled=true",
-"backup.keep=0",
-"backup.rclone.destination=/tmp/lost-with-the-pod",
-"backup.enabled=true,backup.existingClaim=a,backup.rclone.destination=b:c",
-"heap=1025",
+                "backup.enabled=true",
+                "backup.keep=0",
+                "backup.rclone.destination=/tmp/lost-with-the-pod",
+                "backup.enabled=true,backup.existingClaim=a,backup.rclone.destination=b:c",
+                "heap=1025",
                 "env.ZK_SERVER_HEAP=2048",
                 "resources.limits.memory=512M",
                 "resources.limits.memory=0.25Gi",
@@ -190,23 +190,34 @@ class HelmChartIT {
         }
         assertEquals(
                 Chart.text(set, "spec", "serviceName"),
-                Chart.text(chart.resource("Service", values.contains("altinity") ? "zookeepers" : "-headless"), "metadata", "name"));
-assertEquals(Chart.text(set, "spec", "serviceName") + ".prod.svc", Chart.environment(container(chart)).get("ZOO_MEMBER_DOMAIN"));
-}
+                Chart.text(
+                        chart.resource("Service", values.contains("altinity") ? "zookeepers" : "-headless"),
+                        "metadata",
+                        "name"));
+        assertEquals(
+                Chart.text(set, "spec", "serviceName") + ".prod.svc",
+                Chart.environment(container(chart)).get("ZOO_MEMBER_DOMAIN"));
+    }
 
-@Test
-void jobsRunWhereTheServersRunAndDoNotBlockARollback() throws Exception {
-Chart chart = Chart.render(directory, "--set", "backup.enabled=true,backup.existingClaim=b,nodeSelector.pool=zk,priorityClassName=high",
-"--set", "tolerations[0].key=zk,affinity.nodeAffinity.a=b,affinity.podAntiAffinity.c=d");
-assertEquals("pre-upgrade", Chart.at(chartJob(chart), "metadata", "annotations", "helm.sh/hook"));
-for (Object job : List.of(chartJob(chart), Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate"))) {
-Object pod = Chart.at(job, "spec", "template", "spec");
-for (String key : List.of("nodeSelector", "tolerations", "priorityClassName", "securityContext")) {
-assertEquals(pod(chart).get(key), Chart.at(pod, key));
-}
-assertEquals(Set.of("nodeAffinity"), Chart.map(Chart.at(pod, "affinity")).keySet());
-assertEquals(container(chart).get("resources"), Chart.at(pod, "containers", 0, "resources"));
-}
+    @Test
+    void jobsRunWhereTheServersRunAndDoNotBlockARollback() throws Exception {
+        Chart chart = Chart.render(
+                directory,
+                "--set",
+                "backup.enabled=true,backup.existingClaim=b,nodeSelector.pool=zk,priorityClassName=high",
+                "--set",
+                "tolerations[0].key=zk,affinity.nodeAffinity.a=b,affinity.podAntiAffinity.c=d");
+        assertEquals("pre-upgrade", Chart.at(chartJob(chart), "metadata", "annotations", "helm.sh/hook"));
+        for (Object job :
+                List.of(chartJob(chart), Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate"))) {
+            Object pod = Chart.at(job, "spec", "template", "spec");
+            for (String key : List.of("nodeSelector", "tolerations", "priorityClassName", "securityContext")) {
+                assertEquals(pod(chart).get(key), Chart.at(pod, key));
+            }
+            assertEquals(
+                    Set.of("nodeAffinity"), Chart.map(Chart.at(pod, "affinity")).keySet());
+            assertEquals(container(chart).get("resources"), Chart.at(pod, "containers", 0, "resources"));
+        }
     }
 
     /** Three pods, then five, then three, as Kubernetes starts and ends them, with a password and options that are not for the client. */

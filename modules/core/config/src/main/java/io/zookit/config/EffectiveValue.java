@@ -44,8 +44,15 @@ record EffectiveValue(String text, Optional<Problem> problem) {
             case SWITCH -> ofSwitch(key, entry);
             case NUMBER -> ofNumber(key, entry);
             case DECIMAL -> ofDecimal(key, entry);
-            case TEXT -> plain(entry.value());
+            case TEXT -> ofText(key, entry);
         };
+    }
+
+    private static EffectiveValue ofText(Key key, ConfigEntry entry) {
+        if (key.name().equals("snapshot.compression.method") && !entry.value().matches("(?i)|none|gz|snappy")) {
+            return warning("none", entry, "is unknown, so snapshots are not compressed. Write gz or snappy.");
+        }
+        return plain(entry.value());
     }
 
     private static EffectiveValue ofSwitch(Key key, ConfigEntry entry) {

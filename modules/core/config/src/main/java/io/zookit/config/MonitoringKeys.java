@@ -111,7 +111,7 @@ final class MonitoringKeys {
             ssl("want.client.auth", SWITCH, true, "Requests an optional client certificate on the HTTPS port."),
             ssl("enabledProtocols", TEXT, "", "The accepted TLS versions, separated by commas."),
             ssl("ciphersuites", TEXT, "", "The accepted cipher suites, separated by commas."),
-            Key.file("metricsProvider.exportJvmInfo", TEXT, true, "Includes JVM and process metrics.")
+            Key.file("metricsProvider.exportJvmInfo", SWITCH, true, "Includes JVM and process metrics.")
                     .ofPlugin(),
             Key.file("metricsProvider.numWorkerThreads", TEXT, 1, "The number of threads that record summaries.")
                     .without(NO_QUEUE),

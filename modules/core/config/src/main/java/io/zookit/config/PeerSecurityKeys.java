@@ -3,10 +3,10 @@ package io.zookit.config;
 import static io.zookit.config.Key.file;
 import static io.zookit.config.Key.prefixed;
 import static io.zookit.config.ValueForm.CLASS;
+import static io.zookit.config.ValueForm.DURATION;
 import static io.zookit.config.ValueForm.PATH;
 import static io.zookit.config.ValueForm.SWITCH;
 import static io.zookit.config.ValueForm.TEXT;
-import static io.zookit.config.ValueForm.text;
 
 import java.util.List;
 
@@ -84,7 +84,7 @@ final class PeerSecurityKeys {
                     "Whether a connecting member must present a certificate: need, want or none."),
             tls(
                     "handshakeDetectionTimeoutMillis",
-                    text("ms, at least 1"),
+                    DURATION,
                     5000,
                     "The time to wait for the first bytes of a new connection on a port that accepts TLS."),
             file("quorum.auth.enableSasl", SWITCH, false, "Enables SASL between members.")

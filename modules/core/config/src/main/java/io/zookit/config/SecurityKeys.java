@@ -5,6 +5,7 @@ import static io.zookit.config.Key.file;
 import static io.zookit.config.Key.prefixed;
 import static io.zookit.config.ValueForm.CLASS;
 import static io.zookit.config.ValueForm.COUNT;
+import static io.zookit.config.ValueForm.DURATION;
 import static io.zookit.config.ValueForm.MILLIS;
 import static io.zookit.config.ValueForm.PATH;
 import static io.zookit.config.ValueForm.STRICT_SWITCH;
@@ -223,7 +224,7 @@ final class SecurityKeys {
             tls("clientAuth", TEXT, "need", "Whether clients must present a certificate: need, want or none."),
             tls(
                     "handshakeDetectionTimeoutMillis",
-                    text("ms, at least 1"),
+                    DURATION,
                     5000,
                     "The time to wait for the first bytes of a new connection on a port that accepts TLS."),
             tls(

@@ -104,7 +104,9 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
      */
     static TlsRules read(Settings settings, String prefix, SSLParameters supported) {
         List<String> protocols = protocols(settings, supported);
-        ClientAuth clientAuth = ClientAuth.of(settings.text(CLIENT_AUTH).orElse(""))
+        ClientAuth clientAuth = ClientAuth.of(settings.text(CLIENT_AUTH)
+                        .filter(word -> !word.isBlank())
+                        .orElse("need"))
                 .orElseThrow(() -> settings.invalid(CLIENT_AUTH, "expected need, want or none"));
         return new TlsRules(
                 protocols,
@@ -125,14 +127,20 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
 
     private static List<String> protocols(Settings settings, SSLParameters supported) {
         String setting = words(settings, PROTOCOLS).isEmpty() ? PROTOCOL : PROTOCOLS;
-        List<String> protocols = words(settings, setting);
         List<String> known = List.of(supported.getProtocols());
-        for (String protocol : protocols) {
-            if (!known.contains(protocol)) {
-                throw settings.invalid(setting, "expected any of " + String.join(", ", known));
+        List<String> protocols = new ArrayList<>();
+        for (String word : words(settings, setting)) {
+            // ZooKeeper passes ssl.protocol to SSLContext, where these names select all current versions.
+            if (setting.equals(PROTOCOL) && (word.equalsIgnoreCase("TLS") || word.equalsIgnoreCase("SSL"))) {
+                protocols.addAll(List.of(NEWEST, "TLSv1.2"));
+            } else {
+                protocols.add(known.stream()
+                        .filter(word::equalsIgnoreCase)
+                        .findFirst()
+                        .orElseThrow(() -> settings.invalid(setting, "expected any of " + String.join(", ", known))));
             }
         }
-        return protocols;
+        return List.copyOf(protocols);
     }
 
     private static List<String> suites(Settings settings, String prefix, List<String> protocols, Set<String> known) {

@@ -21,10 +21,12 @@ class MonitoringRulesTest {
     /** Labels, lengths of time, and lists of labels. */
     private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
     /** Words of the language of Prometheus, and the one metric that it makes itself. */
-    private static final Set<String> WORDS = Set.of("sum", "max", "rate", "increase", "unless", "or", "by", "up", "time");
+    private static final Set<String> WORDS =
+            Set.of("sum", "max", "rate", "increase", "unless", "or", "by", "up", "time");
 
-/** The metrics of kube-state-metrics for the backup job. */
-private static final Set<String> KUBERNETES = Set.of("kube_cronjob_status_last_successful_time", "kube_cronjob_created");
+    /** The metrics of kube-state-metrics for the backup job. */
+    private static final Set<String> KUBERNETES =
+            Set.of("kube_cronjob_status_last_successful_time", "kube_cronjob_created");
 
     private static Set<String> namesIn(Pattern place, String text) {
         Set<String> names = new TreeSet<>();
@@ -36,7 +38,7 @@ private static final Set<String> KUBERNETES = Set.of("kube_cronjob_status_last_s
             }
         }
         names.removeAll(WORDS);
-names.removeAll(KUBERNETES);
+        names.removeAll(KUBERNETES);
         return names;
     }
 

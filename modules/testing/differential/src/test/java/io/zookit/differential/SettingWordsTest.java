@@ -80,6 +80,7 @@ class SettingWordsTest {
             "leader.maxConcurrentSnapSyncs",
             "leaderServes",
             "maxGetChildrenResponseCacheSize",
+            "metricsProvider.exportJvmInfo",
             "metricsProvider.httpPort",
             "metricsProvider.httpsPort",
             "metricsProvider.ssl.need.client.auth",
@@ -89,6 +90,8 @@ class SettingWordsTest {
             "observer.election.DelayMs",
             "observer.reconnectDelayMs",
             "requireKerberosConfig",
+            "ssl.handshakeDetectionTimeoutMillis",
+            "ssl.quorum.handshakeDetectionTimeoutMillis",
             "ssl.x509.clientCertIdSanExtractMatcherGroupIndex",
             "ssl.x509.clientCertIdSanMatchType",
             "tcpKeepAlive");

@@ -86,6 +86,7 @@ final class CheckConfigCommand implements Callable<Integer> {
                 : StartupCheck.onThisMachine(config, tools.pluginSource());
         List<Problem> problems = new ArrayList<>(check.problems());
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
+            problems.addAll(ListenAddressCheck.run(config));
             compareStorages(new DataLocation(file, config), tools, problems);
             if (!skipDataSize) {
                 DataLimitCheck.run(new DataLocation(file, config), ServerHeap.ofThisJvm(), tools)

@@ -5,6 +5,7 @@ import io.zookit.spi.PeerSockets;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ElectionGreeting;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.Endpoint;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.ServerLine;
@@ -180,8 +181,7 @@ final class ElectionLinks {
         ServerLine self = peerAddresses.self();
         if (self != null) {
             for (ServerLine.Address address : self.addresses()) {
-                String host = address.host().indexOf(':') >= 0 ? "[" + address.host() + "]" : address.host();
-                addresses.add(host + ":" + address.electionPort());
+                addresses.add(address.election().toString());
             }
         }
         long version = addresses.size() > 1 ? ElectionGreeting.ADDRESSES : ElectionGreeting.ONE_ADDRESS;
@@ -268,16 +268,9 @@ final class ElectionLinks {
     private static List<Target> claimed(ElectionGreeting greeting) {
         List<Target> targets = new ArrayList<>();
         for (String address : greeting.addresses()) {
-            int colon = address.lastIndexOf(':');
-            String host =
-                    address.substring(0, Math.max(colon, 0)).replace("[", "").replace("]", "");
-            boolean wildcard = host.isEmpty() || host.equals("0.0.0.0") || host.matches("[0:]+");
-            if (!wildcard && address.substring(colon + 1).matches("[0-9]{1,5}")) {
-                int port = Integer.parseInt(address.substring(colon + 1));
-                if (port > 0 && port <= 65_535) {
-                    targets.add(new Target(host, port));
-                }
-            }
+            Endpoint.parse(address)
+                    .filter(claimed -> !claimed.isWildcard() && address.endsWith(":" + claimed.port()))
+                    .ifPresent(claimed -> targets.add(new Target(claimed.host(), claimed.port())));
         }
         return targets;
     }

@@ -61,7 +61,7 @@ final class MemberComparison {
         for (long id : ids) {
             String here = shown(ours.member(id));
             String there = shown(theirs.member(id));
-            if (!here.equals(there)) {
+            if (!agree(ours.member(id), theirs.member(id))) {
                 differences.add("server." + id + " is " + here + " here and " + there + " there");
             }
         }
@@ -70,6 +70,29 @@ final class MemberComparison {
             differences.add("the groups or weights differ");
         }
         return differences;
+    }
+
+    private static boolean agree(@Nullable ServerLine here, @Nullable ServerLine there) {
+        return here != null
+                && there != null
+                && here.voter() == there.voter()
+                && covers(here, there)
+                && covers(there, here);
+    }
+
+    /** Ignores the order of the addresses, because Apache ZooKeeper sorts them. */
+    private static boolean covers(ServerLine one, ServerLine other) {
+        return other.addresses().stream()
+                .allMatch(wanted -> one.addresses().stream().anyMatch(address -> agree(address, wanted)));
+    }
+
+    /** A member may have a wildcard in its own line, in order to listen on all addresses. */
+    private static boolean agree(ServerLine.Address one, ServerLine.Address other) {
+        return one.quorumPort() == other.quorumPort()
+                && one.electionPort() == other.electionPort()
+                && (one.host().equalsIgnoreCase(other.host())
+                        || one.quorum().isWildcard()
+                        || other.quorum().isWildcard());
     }
 
     private static String shown(@Nullable ServerLine member) {

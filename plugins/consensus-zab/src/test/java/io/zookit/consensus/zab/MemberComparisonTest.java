@@ -37,4 +37,19 @@ class MemberComparisonTest {
                 List.of("the groups or weights differ"),
                 differences("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer\ngroup.1=1\ngroup.2=2\n"));
     }
+
+    @Test
+    void aWildcardMatchesAnyHostButNoOtherPort() {
+        assertEquals(
+                List.of("server.3 is c:1:2:observer here and 0.0.0.0:1:9:observer there"),
+                differences("server.1=0.0.0.0:1:2\nserver.2=[::]:1:2\nserver.3=0.0.0.0:1:9:observer"));
+    }
+
+    @Test
+    void theOrderAndTheCaseOfAddressesDoNotMatter() {
+        assertEquals(
+                List.of(),
+                MemberComparison.differences(
+                        Membership.parse("server.1=B:1:2|a:3:4"), Membership.parse("server.1=a:3:4|b:1:2")));
+    }
 }

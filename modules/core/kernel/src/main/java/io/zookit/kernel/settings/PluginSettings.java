@@ -3,9 +3,11 @@ package io.zookit.kernel.settings;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Effect;
+import io.zookit.config.Key;
 import io.zookit.config.KeyCatalogue;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
+import io.zookit.config.ValueForm;
 import io.zookit.config.ValueText;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
@@ -141,7 +143,13 @@ public final class PluginSettings implements Settings {
         if (!declared.contains(name)) {
             throw new IllegalArgumentException("the plugin " + plugin + " does not declare the setting " + name);
         }
-        return Optional.ofNullable(values.get(name)).map(ConfigEntry::value);
+        return Optional.ofNullable(values.get(name)).map(this::textOf);
+    }
+
+    /** Returns numbers and booleans as written, and other values of standard keys as ZooKeeper interprets them. */
+    private String textOf(ConfigEntry entry) {
+        Key key = KeyCatalogue.find(entry.key()).orElse(null);
+        return key != null && key.form().kind() == ValueForm.Kind.TEXT ? config.meaning(entry) : entry.value();
     }
 
     @Override
