@@ -183,8 +183,19 @@ final class BasicKeys {
                     TEXT,
                     PluginDefaults.STORAGE,
                     "The storage plugin: mapdb, files (ZooKeeper's file formats), memory, or one that you"
-                            + " have installed."),
+                            + " have installed. Storage codecs precede it, as in encrypted+mapdb."),
+            file(
+                    "plugin.storageWrappers",
+                    text("ids, separated by commas"),
+                    "",
+                    "The storage plugins that wrap the storage without changing its format, outermost first."),
             file("plugin.session", TEXT, PluginDefaults.SESSION, "The session expiry plugin."),
+            file(
+                    "auth.timeoutMillis",
+                    number(1, 600_000, "ms"),
+                    5_000,
+                    "The time limit for an authentication plugin to verify credentials. After it, the"
+                            + " connection is closed, and the client retries with the same session."),
             file(
                     "plugin.auth",
                     text("ids, separated by commas"),

@@ -127,7 +127,7 @@ public final class AccessControl {
                 return List.of();
             }
             AuthScheme scheme = schemes.get(identity.scheme());
-            if (scheme != null && scheme.expandsAuth()) {
+            if (scheme != null && scheme.expandsAuth() && !scheme.isAttribute(identity.id())) {
                 entries.add(new Acl(permissions, identity));
             }
         }
@@ -138,5 +138,11 @@ public final class AccessControl {
     public String userName(Id identity) {
         AuthScheme scheme = schemes.get(identity.scheme());
         return scheme == null ? identity.id() : scheme.userName(identity.id());
+    }
+
+    /** Returns whether an identity is a group or a claim rather than a user. */
+    boolean isAttribute(Id identity) {
+        AuthScheme scheme = schemes.get(identity.scheme());
+        return scheme != null && scheme.isAttribute(identity.id());
     }
 }

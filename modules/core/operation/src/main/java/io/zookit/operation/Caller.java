@@ -1,5 +1,6 @@
 package io.zookit.operation;
 
+import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.watch.WatchEventType;
 import java.util.List;
@@ -18,6 +19,12 @@ public interface Caller {
      * @param zxid the zxid of the change, or -1 for a change that the client missed while disconnected
      */
     void event(WatchEventType type, String path, long zxid);
+
+    /**
+     * Reports a watch event that was not sent because the client lacks READ permission. If its credentials have expired,
+     * the client receives the event after it renews them.
+     */
+    default void eventDenied(WatchEventType type, String path, List<Acl> acl, AccessControl access) {}
 
     /** Switches the client's later multiRead requests to the extended form. */
     default void useExtendedMultiRead() {}

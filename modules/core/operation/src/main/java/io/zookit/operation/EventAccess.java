@@ -2,6 +2,7 @@ package io.zookit.operation;
 
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
+import io.zookit.watch.WatchEventType;
 import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,5 +38,10 @@ public final class EventAccess {
     /** Discards the cached results at the end of a transaction. */
     public void reset() {
         checks = null;
+    }
+
+    /** Reports an event that a client may not read; see {@link Caller#eventDenied}. */
+    public void denied(Caller client, WatchEventType type, String path, List<Acl> acl) {
+        client.eventDenied(type, path, acl, access);
     }
 }

@@ -91,14 +91,14 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
 
         boolean take(RecentChanges.Change change) {
             scanned++;
-            if (isWatched(change.path())
-                    && context.check()
-                            .allows(
-                                    change.acl(),
-                                    Permissions.READ,
-                                    context.caller().identities())) {
-                matches.add(change);
-                characters += change.path().length();
+            if (isWatched(change.path())) {
+                if (context.check()
+                        .allows(change.acl(), Permissions.READ, context.caller().identities())) {
+                    matches.add(change);
+                    characters += change.path().length();
+                } else {
+                    context.caller().eventDenied(typeOf(change.kind()), change.path(), change.acl(), context.access());
+                }
             }
             return scanned < SCANNED_MAX && characters < PATH_CHARACTERS_MAX;
         }

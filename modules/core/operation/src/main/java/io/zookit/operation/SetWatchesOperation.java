@@ -112,6 +112,8 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
             if (missed.isPresent()) {
                 if (node == null || context.mayRead(path, node) == ErrorCode.OK) {
                     context.caller().event(missed.get(), path, MISSED);
+                } else {
+                    context.caller().eventDenied(missed.get(), path, node.acl(), context.access());
                 }
             } else if (context.limits().mayWatchAgain(context.watches(), path, kind.type(), context.caller())
                     == ErrorCode.OK) {

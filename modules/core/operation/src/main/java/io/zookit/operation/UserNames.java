@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Formats a client's identities as user names, such as {@code digest:bob}. An IP address does not count as a user.
+ * Formats a client's identities as user names, such as {@code digest:bob}. IP addresses and groups do not count as
+ * users.
  * Thread-safe.
  */
 public final class UserNames {
@@ -30,7 +31,7 @@ public final class UserNames {
     public List<String> of(List<Id> identities) {
         List<String> names = null;
         for (Id identity : identities) {
-            if (!identity.scheme().equals(ADDRESSES) && !identity.isSuper()) {
+            if (!identity.scheme().equals(ADDRESSES) && !identity.isSuper() && !access.isAttribute(identity)) {
                 names = names == null ? new ArrayList<>(1) : names;
                 names.add(name(identity));
             }

@@ -55,7 +55,6 @@ final class PipelineSettings {
      */
     private static final int CHANGES_HEAP_SHARE = 128;
 
-    private static final int AUTH_TIMEOUT_MILLIS = 5_000;
     /**
      * The minimum time without a leader before read-only mode starts. It is longer than a normal election, so that an
      * election alone does not move clients to read-only mode.
@@ -76,7 +75,7 @@ final class PipelineSettings {
                 config.minSessionTimeoutMillis(),
                 config.maxSessionTimeoutMillis(),
                 whole(config, "nio.sessionlessCnxnTimeout"),
-                AUTH_TIMEOUT_MILLIS,
+                whole(config, "auth.timeoutMillis"),
                 config.maxClientCnxns(),
                 config.maxCnxns(),
                 snapshots(config),

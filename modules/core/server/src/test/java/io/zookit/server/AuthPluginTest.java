@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
@@ -17,7 +18,10 @@ import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.wire.Xid;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -45,13 +49,14 @@ class AuthPluginTest {
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
                 .set("storage.mapdb.preAllocSize", "1024")
-                .set("plugin.auth", "world,ip,digest,sasl,broken")
+                .set("plugin.auth", "world,ip,digest,sasl,broken,token")
                 .build();
         server = ZookitServer.start(
                 config,
                 PluginSource.several(
                         PluginSource.services(getClass().getClassLoader()),
-                        PluginSource.instances(new Provider(new TwoSteps()), new Provider(new Broken()))));
+                        PluginSource.instances(
+                                new Provider(new TwoSteps()), new Provider(new Broken()), new Provider(new Tokens()))));
         client = RawClient.open(server.clientAddress());
     }
 
@@ -152,6 +157,140 @@ class AuthPluginTest {
             }
         }
         assertEquals(0, client.create("/yes", "", 0).error());
+    }
+
+    @Test
+    void aGroupGrantsAccessButIsNotCopiedIntoAnAcl() {
+        authenticate(client, "token", "alice");
+        create(client, "/ours", new Acl(Permissions.ALL, new Id("token", "@ops")));
+        assertEquals(0, client.setData("/ours", "x", -1).error());
+        create(client, "/mine", MINE);
+        assertEquals(
+                List.of(new Acl(Permissions.ALL, new Id("token", "alice"))),
+                client.call(OpCode.GET_ACL, writer -> writer.writeString("/mine"))
+                        .reader()
+                        .readAcls());
+    }
+
+    @Test
+    void anUnavailableProviderClosesTheConnectionAndKeepsTheSession() {
+        assertThrows(UncheckedIOException.class, () -> authenticate(client, "token", "unavailable"));
+        try (RawClient again = RawClient.connect(server.clientAddress())) {
+            long id = client.session().sessionId();
+            assertEquals(
+                    id,
+                    again.handshake(0, 10_000, id, client.session().password()).sessionId());
+        }
+    }
+
+    @Test
+    void anEventWaitsForTheRenewalOfAnIdentityThatMayReadIt() {
+        authenticate(client, "token", "alice");
+        create(client, "/mine", MINE);
+        client.getData("/mine", true);
+        valid.set(false);
+        try (RawClient writer = RawClient.open(server.clientAddress())) {
+            authenticate(writer, "token", "alice-renewed");
+            assertEquals(0, writer.setData("/mine", "x", -1).error());
+        }
+        assertEquals(-4, authenticate(client, "token", "bob-renewed").xid());
+        assertRenewalDeliversOneEvent(client);
+    }
+
+    @Test
+    void anEventMissedBeforeAReconnectWithExpiredCredentialsWaitsToo() {
+        authenticate(client, "token", "alice");
+        create(client, "/mine", MINE);
+        try (RawClient late = RawClient.open(server.clientAddress())) {
+            authenticate(late, "token", "expired");
+            int xid = late.request(OpCode.SET_WATCHES, writer -> {
+                writer.writeLong(0);
+                writer.writeInt(1);
+                writer.writeString("/mine");
+                writer.writeInt(0);
+                writer.writeInt(0);
+            });
+            assertEquals(xid, late.read().xid());
+            assertRenewalDeliversOneEvent(late);
+        }
+    }
+
+    @Test
+    void aClientWithTooManyWaitingEventsIsDisconnected() {
+        authenticate(client, "token", "expired");
+        client.call(OpCode.ADD_WATCH, writer -> {
+            writer.writeString("/");
+            writer.writeInt(1);
+        });
+        try (RawClient other = RawClient.open(server.clientAddress())) {
+            other.call(OpCode.MULTI, writer -> {
+                for (int i = 0; i <= 10_000; i++) {
+                    writer.writeInt(OpCode.CREATE.code());
+                    writer.writeBoolean(false);
+                    writer.writeInt(-1);
+                    writer.writeString("/" + i);
+                    writer.writeBuffer(new byte[0]);
+                    writer.writeAcls(List.of(new Acl(Permissions.ALL, new Id("token", "alice"))));
+                    writer.writeInt(0);
+                }
+                writer.writeInt(-1);
+                writer.writeBoolean(true);
+                writer.writeInt(-1);
+            });
+            assertEquals(0, other.create("/served", "", 0).error());
+        }
+        assertTrue(client.isClosedByServer());
+    }
+
+    private static void assertRenewalDeliversOneEvent(RawClient client) {
+        Frame event = authenticate(client, "token", "alice-renewed");
+        assertEquals(Xid.NOTIFICATION, event.xid());
+        assertTrue(new String(event.body(), StandardCharsets.UTF_8).endsWith("/mine"));
+        assertEquals(-4, client.read().xid());
+        assertEquals(-4, authenticate(client, "token", "alice-renewed").xid());
+    }
+
+    /** A token is a user name. Every user is in the group ops, and a renewed token does not expire. */
+    private final class Tokens implements AuthScheme {
+        @Override
+        public String scheme() {
+            return "token";
+        }
+
+        @Override
+        public AuthExchange begin(PeerFacts peer) {
+            return credentials -> {
+                String token = new String(credentials, StandardCharsets.UTF_8);
+                return switch (token) {
+                    case "unavailable" -> throw new AuthUnavailableException("the issuer is down");
+                    case "expired" -> new AuthStep.Identities(List.of());
+                    default ->
+                        new AuthStep.Identities(
+                                List.of(token.replace("-renewed", ""), "@ops"),
+                                () -> token.endsWith("-renewed") || valid.get());
+                };
+            };
+        }
+
+        @Override
+        public boolean valid(String id) {
+            return true;
+        }
+
+        @Override
+        public boolean matches(String identity, String expression) {
+            return identity.equals(expression);
+        }
+
+        @Override
+        public boolean expandsAuth() {
+            return true;
+        }
+
+        @Override
+        public boolean isAttribute(String identity) {
+            return identity.startsWith("@");
+        }
     }
 
     /** Says who it is, and says so again when asked. */

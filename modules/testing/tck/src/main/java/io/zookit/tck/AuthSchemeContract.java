@@ -13,6 +13,7 @@ import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tck.AuthSchemeFixture.Pair;
 import io.zookit.tck.AuthSchemeFixture.Proof;
@@ -142,8 +143,26 @@ public abstract class AuthSchemeContract {
         AuthScheme scheme = newScheme();
         for (Proof proof : fixture().accepted()) {
             for (String identity : proof.identities()) {
-                assertTrue(!scheme.expandsAuth() || scheme.valid(identity), identity);
-                assertTrue(!scheme.expandsAuth() || scheme.matches(identity, identity), identity);
+                boolean expands = scheme.expandsAuth() && !scheme.isAttribute(identity);
+                assertTrue(!expands || scheme.valid(identity), identity);
+                assertTrue(!expands || scheme.matches(identity, identity), identity);
+            }
+        }
+    }
+
+    /** The leader checks a write with the identities alone, in an instance that has never seen the credentials. */
+    @Test
+    void aLoginDoesNotChangeWhatAnIdentityMatches() {
+        AuthScheme follower = newScheme();
+        AuthScheme leader = newScheme();
+        fixture().accepted().forEach(proof -> step(follower, proof.credentials()));
+        for (String identity : identities()) {
+            assertEquals(leader.isAttribute(identity), follower.isAttribute(identity), identity);
+            for (String id : fixture().validIds()) {
+                assertEquals(
+                        leader.matches(identity, id),
+                        follower.matches(identity, id),
+                        () -> identity + " and " + id + ": return groups as attributes instead of storing them");
             }
         }
     }
@@ -259,11 +278,12 @@ public abstract class AuthSchemeContract {
             for (PeerFacts peer : peers()) {
                 scheme.initialIdentities(peer);
                 samples.credentials(allCredentials())
-                        .forEach(credentials -> scheme.begin(peer).step(credentials));
+                        .forEach(credentials -> stepOrRetry(scheme.begin(peer), credentials));
             }
             for (String id : ids) {
                 boolean valid = scheme.valid(id);
                 scheme.userName(id);
+                scheme.isAttribute(id);
                 for (String identity : identities()) {
                     boolean matches = scheme.matches(identity, id);
                     assertTrue(valid || !matches, () -> identity + " matches an invalid id: " + id);
@@ -333,6 +353,14 @@ public abstract class AuthSchemeContract {
      */
     private static Object comparable(AuthStep step) {
         return step instanceof AuthStep.Identities proved ? proved.ids() : step;
+    }
+
+    private static void stepOrRetry(AuthExchange exchange, byte[] credentials) {
+        try {
+            exchange.step(credentials);
+        } catch (AuthUnavailableException retry) {
+            assertHidden(credentials, String.valueOf(retry.getMessage()));
+        }
     }
 
     private AuthStep step(AuthScheme scheme, byte[] credentials) {

@@ -5,6 +5,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.transport.PeerFacts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ final class TokenScheme implements AuthScheme, Lifecycle {
                     .toList();
         } catch (IOException unreadable) {
             // Report only the exception class: a decoder's message could reveal part of the file.
-            return new AuthStep.Denied(
+            throw new AuthUnavailableException(
                     "cannot read " + file + ": " + unreadable.getClass().getSimpleName());
         }
         if (found.isEmpty()) {

@@ -11,6 +11,7 @@ import io.zookit.spi.SettingException;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.tck.AuthSchemeContract;
 import io.zookit.tck.AuthSchemeFixture;
 import io.zookit.tck.PluginUnderTest;
@@ -89,16 +90,16 @@ class TokenSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void fileBecomingUnreadableDeniesAllClients() throws IOException {
+    void fileBecomingUnreadableLetsClientsRetry() throws IOException {
         Tokens tokens = new Tokens(directory.resolve("missing"), clock);
-        AuthStep.Denied missing =
-                assertInstanceOf(AuthStep.Denied.class, step(scheme(tokens.settings()), tokens, "s3cret"));
-        assertEquals("cannot read " + tokens.file() + ": NoSuchFileException", missing.reason());
+        AuthUnavailableException missing =
+                assertThrows(AuthUnavailableException.class, () -> step(scheme(tokens.settings()), tokens, "s3cret"));
+        assertEquals("cannot read " + tokens.file() + ": NoSuchFileException", missing.getMessage());
 
         Files.write(tokens.file(), "s3cret=\u00e4".getBytes(StandardCharsets.ISO_8859_1));
-        AuthStep.Denied notText =
-                assertInstanceOf(AuthStep.Denied.class, step(scheme(tokens.settings()), tokens, "s3cret"));
-        assertFalse(notText.reason().contains("s3cret"), notText.reason());
+        AuthUnavailableException notText =
+                assertThrows(AuthUnavailableException.class, () -> step(scheme(tokens.settings()), tokens, "s3cret"));
+        assertFalse(notText.getMessage().contains("s3cret"), notText.getMessage());
     }
 
     @Test

@@ -12,6 +12,7 @@ public interface AuthExchange {
      *
      * @param credentials the bytes that the client sent, or an empty array if it sent none
      * @return the outcome of this step
+     * @throws AuthUnavailableException if the client should retry
      */
     AuthStep step(byte[] credentials);
 

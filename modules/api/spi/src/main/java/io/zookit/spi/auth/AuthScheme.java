@@ -6,14 +6,14 @@ import java.util.List;
 /**
  * An authentication scheme, which authenticates clients and matches their identities against ACL entries.
  *
- * <p>{@link #begin} and the exchange run on threads dedicated to this scheme, and may block. After a few seconds the
- * server denies the client and interrupts the thread. If a scheme ignores the interrupt, that thread is unavailable for
- * the scheme's other clients.
+ * <p>{@link #begin} and the exchange run on threads dedicated to this scheme, and may block. After
+ * {@code auth.timeoutMillis} the server closes the connection, so that the client retries, and interrupts the thread. If
+ * a scheme ignores the interrupt, that thread is unavailable for the scheme's other clients.
  *
  * <p>All other methods run for every request. They must be fast, thread-safe and free of side effects.
  *
- * <p>An exception from any method causes the server to deny the request. The server logs the scheme and the code
- * location, but not the exception message, which could contain credentials.
+ * <p>Any exception other than {@link AuthUnavailableException} causes the server to deny the request. The server logs
+ * the scheme and the code location, but not the exception message, which could contain credentials.
  *
  * <p>A scheme that owns threads, files or pools also implements {@link io.zookit.spi.Lifecycle}.
  */
@@ -49,6 +49,16 @@ public interface AuthScheme {
      * if these identities are authenticated.
      */
     boolean expandsAuth();
+
+    /**
+     * Returns whether an identity is an attribute of the client, such as a group or a claim, rather than its name. An
+     * attribute matches ACL entries and reaches the leader like any identity. However, {@code auth} does not expand to
+     * it, and it does not count as a user in rate limits and usage statistics. The result must depend only on the
+     * argument, because the leader has not seen the credentials.
+     */
+    default boolean isAttribute(String identity) {
+        return false;
+    }
 
     /** Returns the part of an identity that may be shown to others. It must not contain a secret. */
     default String userName(String identity) {

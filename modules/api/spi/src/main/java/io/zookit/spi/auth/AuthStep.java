@@ -18,14 +18,14 @@ public sealed interface AuthStep {
     record Continue(byte[] token) implements AuthStep {}
 
     /**
-     * Successful authentication. Identities accumulate over the lifetime of a connection, and authenticating again with
-     * the same identity replaces the earlier result.
+     * Successful authentication. Identities accumulate over the lifetime of a connection. An identity that was
+     * authenticated several times is valid as long as any of these results is, whatever their order.
      *
      * @param ids the client's identities in this scheme, in the form that {@code auth:} writes into a new ACL. Use an
      *     empty list for expired credentials: the client then gains no identity but keeps its connection. Client
      *     libraries resend all credentials after every reconnect, including expired ones, and a single {@link Denied}
      *     would end the session
-     * @param lasts reports whether the identities are still valid. Called for every request and watch event of the
+     * @param lasts reports whether the identities are still valid. May be called for every request and watch event of the
      *     client until it first returns false, which is final. Like {@link AuthScheme#matches}, it must be fast and
      *     free of side effects and I/O
      */

@@ -66,4 +66,9 @@ public record IsolatedScheme(AuthScheme given, ContextLoader context) implements
     public String userName(String identity) {
         return given.userName(identity);
     }
+
+    @Override
+    public boolean isAttribute(String identity) {
+        return given.isAttribute(identity);
+    }
 }

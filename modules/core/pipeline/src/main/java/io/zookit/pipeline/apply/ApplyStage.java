@@ -209,6 +209,8 @@ public final class ApplyStage {
             }
             if (access.allows(acl, Permissions.READ, who.identities())) {
                 who.event(type, path, zxid);
+            } else {
+                access.denied(who, type, path, acl);
             }
         }
     }

@@ -4,6 +4,7 @@ import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.Id;
 import io.zookit.pipeline.auth.AuthExecutor;
+import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthLog;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.GuardedScheme;
@@ -15,6 +16,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.wire.JuteReader;
 import java.util.HashMap;
@@ -35,7 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The AUTHENTICATE stage. Passes a client's credentials to an authentication scheme and publishes the result to the
  * request ring, the queue that the state thread reads. The scheme runs on its own threads ({@link AuthExecutor})
- * because it may call external systems. Any failure denies the client.
+ * because it may call external systems. A failure of the scheme denies
+ * the client, but after a timeout or an {@link AuthUnavailableException} the client may retry.
  *
  * <p>A connection is not read while its credentials are being verified. A client therefore has at most one attempt at a
  * time, and the steps of an exchange run in order.
@@ -70,7 +73,7 @@ public final class AuthenticateStage implements AutoCloseable {
      * Creates the stage.
      *
      * @param schemes the schemes by name, each wrapped in a {@link GuardedScheme}
-     * @param timeoutMillis the time limit for a scheme, after which the client is denied
+     * @param timeoutMillis the time limit for a scheme, after which the connection is closed
      */
     public AuthenticateStage(
             RingBuffer<RequestEvent> ring,
@@ -165,6 +168,10 @@ public final class AuthenticateStage implements AutoCloseable {
             AuthVerdict verdict;
             try {
                 verdict = callScheme();
+            } catch (AuthUnavailableException unavailable) {
+                elsewhere = true;
+                verdict = AuthVerdict.denied(
+                        unavailable.getMessage() + "; the connection is closed so that the client retries");
             } catch (Throwable failure) {
                 // Also catch Error. Otherwise the client would get no result and the thread would be lost.
                 verdict = AuthVerdict.denied("the scheme failed: " + AuthLog.text(failure));
@@ -200,11 +207,18 @@ public final class AuthenticateStage implements AutoCloseable {
                 List<Id> ids = List.copyOf(proved.ids()).stream()
                         .map(id -> new Id(packet.scheme(), id))
                         .toList();
-                return new AuthVerdict(null, ids, guarded(proved.lasts()), grants, exchange.finalToken(), this::denied);
+                return new AuthVerdict(
+                        null,
+                        ids,
+                        guarded(proved.lasts()),
+                        grants,
+                        exchange.finalToken(),
+                        this::denied,
+                        ids.isEmpty() ? packet.scheme() : null);
             }
             if (step instanceof AuthStep.Continue challenge) {
                 connection.exchange(new OpenExchange(packet.scheme(), exchange));
-                return new AuthVerdict(null, List.of(), () -> false, grants, challenge.token(), this::denied);
+                return new AuthVerdict(null, List.of(), () -> false, grants, challenge.token(), this::denied, null);
             }
             elsewhere = step instanceof AuthStep.Denied && exchange.sendsElsewhere();
             return AuthVerdict.denied(
@@ -217,6 +231,9 @@ public final class AuthenticateStage implements AutoCloseable {
          */
         private BooleanSupplier guarded(BooleanSupplier lasts) {
             Objects.requireNonNull(lasts, "lasts");
+            if (lasts == AuthInfo.PERMANENT) {
+                return lasts;
+            }
             return () -> {
                 try {
                     return lasts.getAsBoolean();
@@ -272,8 +289,8 @@ public final class AuthenticateStage implements AutoCloseable {
     }
 
     /**
-     * Denies and interrupts the attempts that have timed out. If no thread has started an attempt yet, its connection
-     * is closed without a denial. Client libraries then reconnect and keep their session, whereas a denial would make
+     * Interrupts the attempts that have timed out, and closes their connections
+     * without a response. Client libraries then reconnect and keep their session, whereas a denial would make
      * them end the session. Call only on the state thread.
      */
     public void denyTimedOut(long nowMillis, ReplyStage replies) {
@@ -281,17 +298,12 @@ public final class AuthenticateStage implements AutoCloseable {
         while ((oldest = attempts.firstEntry()) != null && nowMillis >= oldest.getValue().deadlineMillis) {
             Attempt attempt = oldest.getValue();
             if (attempt.decide()) {
-                boolean started = attempt.started;
-                attempt.denied((started ? "timed out after " : "no thread was free for ") + timeoutMillis
+                attempt.denied((attempt.started ? "timed out after " : "no thread was free for ") + timeoutMillis
                         + " ms; busy threads of the scheme: " + attempt.authExecutor.busy() + " of "
                         + AuthExecutor.THREADS_MAX);
                 attempt.authExecutor.release(attempt.packet.credentials().length);
                 attempt.authExecutor.cancel(attempt.work);
-                if (started) {
-                    replies.deny(attempt.connection, attempt.packet.xid(), attempt.packet.saslRequest());
-                } else {
-                    attempt.connection.transport().close();
-                }
+                replies.close(attempt.connection);
             }
         }
     }

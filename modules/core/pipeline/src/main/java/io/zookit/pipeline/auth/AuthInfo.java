@@ -1,18 +1,25 @@
 package io.zookit.pipeline.auth;
 
+import io.zookit.model.Acl;
 import io.zookit.model.Id;
+import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.auth.IdentityGrant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The identities of one connection. They include the identities assigned on connect, those that the client
- * authenticated later, and those that plugins grant in addition. An authenticated identity is dropped when its scheme
- * reports that it is no longer valid. Not thread-safe; used only by the state thread.
+ * authenticated later, and those that plugins grant in addition. An authenticated identity is dropped when its scheme reports that all
+ * credentials for it have expired. Not thread-safe; used only by the state thread.
  */
 public final class AuthInfo {
     /**
@@ -26,17 +33,53 @@ public final class AuthInfo {
     /** The heap of an identity, in addition to its characters. */
     private static final int IDENTITY_BYTES = 128;
 
+    /** The maximum number of unexpired credentials that are tracked for one identity. The oldest are dropped first. */
+    static final int CREDENTIALS_MAX = 128;
+
+    /** The estimated heap of a validity check. */
+    private static final int CHECK_BYTES = 64;
+
+    /** The validity check of identities that do not expire. */
+    public static final BooleanSupplier PERMANENT = new AuthStep.Identities(List.of()).lasts();
+
     private final List<Id> initial;
     private final List<IdentityGrant> grants;
-    private final List<Authentication> authentications = new ArrayList<>(1);
+    private final Map<Id, Authentication> authentications = new LinkedHashMap<>(2);
+
+    /** The identities that have expired and were not renewed, oldest first. */
+    private final Set<Id> lapsed = new LinkedHashSet<>(0);
+
+    /** The schemes for which the client has sent expired credentials, and no valid ones since. */
+    private final Set<String> expiredSchemes = new HashSet<>(0);
+
+    /** The schemes of {@link #lapsed}. */
+    private Set<String> lapsedSchemes = Set.of();
+
+    private long heapBytes;
 
     /** The current identities; {@code null} after a change, so that a series of authentications does not rebuild the list each time. */
     private @Nullable List<Id> identities;
 
-    /** An authenticated identity and the check of whether it is still valid. */
-    private record Authentication(Id id, BooleanSupplier lasts) {
+    /** The validity checks of the credentials for one identity, newest first. */
+    private static final class Authentication {
+        private final ArrayDeque<BooleanSupplier> checks = new ArrayDeque<>(1);
+
+        void add(BooleanSupplier lasts) {
+            if (checks.peekFirst() == PERMANENT) {
+                return;
+            }
+            checks.removeIf(earlier -> lasts == PERMANENT || !earlier.getAsBoolean());
+            if (checks.size() == CREDENTIALS_MAX) {
+                checks.removeLast();
+            }
+            checks.addFirst(lasts);
+        }
+
         boolean hasEnded() {
-            return !lasts.getAsBoolean();
+            while (!checks.isEmpty() && !checks.getFirst().getAsBoolean()) {
+                checks.removeFirst();
+            }
+            return checks.isEmpty();
         }
     }
 
@@ -53,40 +96,86 @@ public final class AuthInfo {
     }
 
     /**
-     * Adds newly authenticated identities. If an identity is already present, the new validity check replaces the old.
+     * Adds newly authenticated identities. An identity that is already present stays valid as long as either check holds.
      *
      * @return false, without adding anything, if there would be too many identities or they would be too long
      */
     public boolean add(List<Id> proved, BooleanSupplier lasts) {
-        authentications.removeIf(earlier -> proved.contains(earlier.id()) || earlier.hasEnded());
-        long characters = characters(proved);
-        for (Authentication proof : authentications) {
-            characters += proof.id().id().length();
-        }
-        if (authentications.size() + proved.size() > IDENTITIES_MAX || characters > CHARACTERS_MAX) {
+        removeEnded();
+        List<Id> added = proved.stream()
+                .filter(id -> !authentications.containsKey(id))
+                .distinct()
+                .toList();
+        if (authentications.size() + added.size() > IDENTITIES_MAX
+                || characters(authentications.keySet()) + characters(added) > CHARACTERS_MAX) {
             return false;
         }
-        proved.forEach(id -> authentications.add(new Authentication(id, lasts)));
-        identities = null;
+        for (Id id : proved) {
+            authentications.computeIfAbsent(id, absent -> new Authentication()).add(lasts);
+            lapsed.remove(id);
+            expiredSchemes.remove(id.scheme());
+        }
+        changed();
         return true;
+    }
+
+    /** Records that the client has sent expired credentials, as it does when it reconnects before a renewal. */
+    public void addExpired(String scheme) {
+        if (authentications.keySet().stream().noneMatch(id -> id.scheme().equals(scheme))) {
+            expiredSchemes.add(scheme);
+        }
+    }
+
+    /** Returns whether an ACL has an entry of a scheme in which the client's credentials have expired. */
+    public boolean renewalMayAllow(List<Acl> acl) {
+        if (lapsedSchemes.isEmpty() && expiredSchemes.isEmpty()) {
+            return false;
+        }
+        return acl.stream()
+                .map(entry -> entry.id().scheme())
+                .anyMatch(scheme -> lapsedSchemes.contains(scheme) || expiredSchemes.contains(scheme));
+    }
+
+    private void removeEnded() {
+        int before = authentications.size();
+        for (var entries = authentications.entrySet().iterator(); entries.hasNext(); ) {
+            var entry = entries.next();
+            if (entry.getValue().hasEnded()) {
+                lapsed.add(entry.getKey());
+                entries.remove();
+            }
+        }
+        if (authentications.size() < before) {
+            while (lapsed.size() > IDENTITIES_MAX) {
+                lapsed.remove(lapsed.iterator().next());
+            }
+            changed();
+        }
+    }
+
+    private void changed() {
+        identities = null;
+        lapsedSchemes = lapsed.stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
+        heapBytes = (long) IDENTITY_BYTES * (authentications.size() + lapsed.size())
+                + Character.BYTES * (characters(authentications.keySet()) + characters(lapsed));
+        for (Authentication authentication : authentications.values()) {
+            heapBytes += (long) CHECK_BYTES * authentication.checks.size();
+        }
     }
 
     /** Returns the heap that the authenticated identities take. */
     public long heapBytes() {
-        long bytes = 0;
-        for (Authentication proof : authentications) {
-            bytes += IDENTITY_BYTES + (long) Character.BYTES * proof.id().id().length();
-        }
-        return bytes;
+        return heapBytes;
     }
 
-    private static long characters(List<Id> ids) {
+    private static long characters(Collection<Id> ids) {
         return ids.stream().mapToLong(id -> id.id().length()).sum();
     }
 
     /** Returns the client's current identities. */
     public List<Id> identities() {
-        if (authentications.removeIf(Authentication::hasEnded) || identities == null) {
+        removeEnded();
+        if (identities == null) {
             identities = known();
         }
         return identities;
@@ -98,7 +187,7 @@ public final class AuthInfo {
      */
     private List<Id> known() {
         Set<Id> known = new LinkedHashSet<>(initial);
-        authentications.forEach(proof -> known.add(proof.id()));
+        known.addAll(authentications.keySet());
         List<Id> proved = List.copyOf(known);
         grants.forEach(grant -> known.addAll(grant.grant(proved)));
         return List.copyOf(known);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param grants the plugins that may grant additional identities for them
  * @param token the token to send to the client, or {@code null} for none
  * @param log logs the reason if the client is denied later
+ * @param expiredScheme the scheme, if it has accepted the credentials without an identity
  */
 public record AuthVerdict(
         @Nullable String reason,
@@ -26,7 +27,8 @@ public record AuthVerdict(
         BooleanSupplier lasts,
         List<IdentityGrant> grants,
         byte @Nullable [] token,
-        Consumer<String> log) {
+        Consumer<String> log,
+        @Nullable String expiredScheme) {
     /** Returns a denial. The reason is nullable because a scheme may pass on the message of an exception. */
     public static AuthVerdict denied(@Nullable String reason) {
         return new AuthVerdict(
@@ -35,7 +37,8 @@ public record AuthVerdict(
                 () -> false,
                 List.of(),
                 null,
-                unused -> {});
+                unused -> {},
+                null);
     }
 
     /** Writes the token, if any, as the body of the response to an auth packet. */

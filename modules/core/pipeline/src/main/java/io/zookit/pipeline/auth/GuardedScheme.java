@@ -70,6 +70,12 @@ public final class GuardedScheme implements AuthScheme {
     }
 
     @Override
+    public boolean isAttribute(String identity) {
+        return callGuarded(
+                "isAttribute", () -> scheme.isAttribute(identity), true, "the identity is treated as an attribute");
+    }
+
+    @Override
     public String userName(String identity) {
         return callGuarded(
                 "userName", () -> Objects.requireNonNull(scheme.userName(identity), "name"), "", "no name is shown");

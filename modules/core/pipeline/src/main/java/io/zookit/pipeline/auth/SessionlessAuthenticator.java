@@ -3,6 +3,7 @@ package io.zookit.pipeline.auth;
 import io.zookit.model.Id;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.transport.PeerFacts;
 import java.util.ArrayList;
@@ -94,8 +95,15 @@ public final class SessionlessAuthenticator implements AutoCloseable {
                     : "multi-step authentication is not supported for admin requests";
             log.denied(subject, client.remoteAddress() + " is denied by " + subject + ": " + reason);
         } catch (ExecutionException failure) {
-            log.failed(
-                    subject, "step", Objects.requireNonNullElse(failure.getCause(), failure), "the client is denied");
+            if (failure.getCause() instanceof AuthUnavailableException unavailable) {
+                log.denied(subject, subject + " is unavailable: " + unavailable.getMessage());
+            } else {
+                log.failed(
+                        subject,
+                        "step",
+                        Objects.requireNonNullElse(failure.getCause(), failure),
+                        "the client is denied");
+            }
         } catch (TimeoutException late) {
             authExecutor.cancel(work);
             log.denied(subject, subject + " timed out after " + timeoutMillis + " ms");

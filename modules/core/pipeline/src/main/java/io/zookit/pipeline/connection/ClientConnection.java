@@ -1,9 +1,11 @@
 package io.zookit.pipeline.connection;
 
+import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.CommandClient;
 import io.zookit.monitoring.ConnectionStatistics;
+import io.zookit.operation.AccessControl;
 import io.zookit.operation.Caller;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthInfo;
@@ -82,6 +84,8 @@ public final class ClientConnection implements Caller, CommandClient {
     private volatile List<Id> identities;
     /** Created lazily, because most connections never authenticate. */
     private @Nullable AuthInfo authInfo;
+
+    private @Nullable HeldEvents held;
     /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
 
@@ -317,16 +321,22 @@ public final class ClientConnection implements Caller, CommandClient {
         if (authInfo == null) {
             authInfo = new AuthInfo(identities, verdict.grants());
         }
+        if (verdict.expiredScheme() != null) {
+            authInfo.addExpired(verdict.expiredScheme());
+        }
         if (authInfo.add(verdict.proved(), verdict.lasts())) {
+            if (held != null && !verdict.proved().isEmpty()) {
+                held.release(this, authInfo);
+            }
             return true;
         }
         verdict.log().accept("the client exceeds the maximum number of identities");
         return false;
     }
 
-    /** Returns the heap that the authenticated identities take. */
+    /** Returns the heap of the authenticated identities, and of the events that wait for their renewal. */
     public long authenticatedBytes() {
-        return authInfo == null ? 0 : authInfo.heapBytes();
+        return authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes());
     }
 
     /** Returns the authentication exchange that is waiting for the client's next step, or {@code null}. */
@@ -342,6 +352,20 @@ public final class ClientConnection implements Caller, CommandClient {
     public void event(WatchEventType type, String path, long zxid) {
         if (!closed) {
             replies.event(this, type, path, zxid);
+        }
+    }
+
+    @Override
+    public void eventDenied(WatchEventType type, String path, List<Acl> acl, AccessControl access) {
+        if (closed || abandoned || authInfo == null || !authInfo.renewalMayAllow(acl)) {
+            return;
+        }
+        if (held == null) {
+            held = new HeldEvents(access);
+        }
+        if (!held.add(type, path, acl) || !replies.chargeHeldEvents(this)) {
+            held = null;
+            replies.abortForHeldEvents(this);
         }
     }
 

@@ -2,6 +2,7 @@ package io.zookit.pipeline.connection;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
+import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.watch.WatchEventType;
@@ -35,6 +36,8 @@ public final class ReplyStage {
 
     private final Statistics statistics;
     private final OutboundBufferTracker unread;
+    private final MemoryAccount memory;
+    private final LimitListener limits;
     /** The error code for a failed SASL login. */
     private final ErrorCode failedLogin;
 
@@ -59,6 +62,8 @@ public final class ReplyStage {
      */
     public ReplyStage(Statistics statistics, MemoryAccount memory, LimitListener limits, boolean needsSasl) {
         this.statistics = statistics;
+        this.memory = memory;
+        this.limits = limits;
         this.unread = new OutboundBufferTracker(memory, limits);
         this.failedLogin = needsSasl ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
     }
@@ -159,6 +164,20 @@ public final class ReplyStage {
             unread.defer(connection, eventFrame);
             connection.statistics().countSent();
         }
+    }
+
+    /** Charges a connection for its {@link HeldEvents}, and returns false if they do not fit. */
+    boolean chargeHeldEvents(ClientConnection connection) {
+        return memory.chargeIdentities(connection.memory(), connection.authenticatedBytes());
+    }
+
+    /** Disconnects a client whose events cannot be held any longer, so that it notices the gap. */
+    void abortForHeldEvents(ClientConnection connection) {
+        limits.exceeded(
+                Limit.CLIENT_MEMORY,
+                () -> connection.peer().remoteAddress()
+                        + " closed: too many watch events wait for it to renew its credentials");
+        unread.abort(connection);
     }
 
     /** Closes a connection after its buffered output has been sent. */

@@ -156,7 +156,7 @@ class AuthenticateStageTest {
     }
 
     @Test
-    void timedOutAuthenticationIsDeniedAndItsThreadInterrupted() throws InterruptedException {
+    void aTimeoutClosesTheConnectionAndInterruptsTheThread() throws InterruptedException {
         SilentConnection transport = new SilentConnection();
         send(new ClientConnection(1, transport, replies, List.of(), 0), "slow", "x");
         stage.denyTimedOut(TIMEOUT_MILLIS - 1, replies);
@@ -168,6 +168,7 @@ class AuthenticateStageTest {
         assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
         stage.denyTimedOut(TIMEOUT_MILLIS, replies);
         assertTrue(transport.isClosed());
+        assertEquals(0, transport.pendingBytes(), "a response would end the session");
         assertEquals(Long.MAX_VALUE, stage.nextDeadlineMillis());
         List<String> who = new ArrayList<>();
         for (int i = 0; i < 1 + AuthExecutor.THREADS_MAX; i++) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.Acl;
 import io.zookit.model.Id;
+import io.zookit.model.Permissions;
 import io.zookit.spi.auth.IdentityGrant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -61,5 +63,39 @@ class AuthInfoTest {
         Id longName = new Id("token", "x".repeat(AuthInfo.CHARACTERS_MAX));
         assertTrue(new AuthInfo(List.of(), List.of()).add(List.of(longName), () -> true));
         assertFalse(new AuthInfo(List.of(), List.of()).add(List.of(longName, BOB), () -> true));
+    }
+
+    @Test
+    void olderCredentialsThatArriveLastDoNotShortenAnIdentity() {
+        AtomicBoolean renewed = new AtomicBoolean(true);
+        authInfo.add(List.of(BOB), renewed::get);
+        authInfo.add(List.of(BOB), valid::get);
+        valid.set(false);
+        assertEquals(List.of(ADDRESS, BOB), authInfo.identities());
+        renewed.set(false);
+        assertEquals(List.of(ADDRESS), authInfo.identities());
+    }
+
+    @Test
+    void repeatedCredentialsTakeBoundedMemory() {
+        for (int i = 0; i < AuthInfo.CREDENTIALS_MAX; i++) {
+            authInfo.add(List.of(BOB), valid::get);
+        }
+        authInfo.add(List.of(ALICE), AuthInfo.PERMANENT);
+        long bytes = authInfo.heapBytes();
+        authInfo.add(List.of(BOB), valid::get);
+        authInfo.add(List.of(ALICE), AuthInfo.PERMANENT);
+        assertEquals(bytes, authInfo.heapBytes());
+    }
+
+    @Test
+    void expiredCredentialsBesideValidOnesNeedNoRenewal() {
+        List<Acl> acl = List.of(new Acl(Permissions.READ, ALICE));
+        authInfo.addExpired("token");
+        assertTrue(authInfo.renewalMayAllow(acl));
+        assertFalse(authInfo.renewalMayAllow(List.of(new Acl(Permissions.READ, ADDRESS))));
+        authInfo.add(List.of(BOB), valid::get);
+        authInfo.addExpired("token");
+        assertFalse(authInfo.renewalMayAllow(acl));
     }
 }

@@ -311,6 +311,6 @@ class AdmissionControlTest {
     }
 
     private void prove(Id id) {
-        connection.authenticate(new AuthVerdict(null, List.of(id), () -> true, List.of(), null, unused -> {}));
+        connection.authenticate(new AuthVerdict(null, List.of(id), () -> true, List.of(), null, unused -> {}, null));
     }
 }
