@@ -3,12 +3,14 @@ package io.zookit.recipes;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
+import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A double barrier, which lets several clients start and finish together. A client creates one ephemeral znode on
@@ -23,10 +25,12 @@ public final class Barrier implements AutoCloseable {
     private final Client client;
     private final String path;
     private final String entered;
+    private final @Nullable List<Acl> acl;
     private final Set<ChangeSignal> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    private Barrier(Client client, String path, String entered) {
+    private Barrier(Client client, String path, String entered, @Nullable List<Acl> acl) {
+        this.acl = acl == null ? null : List.copyOf(acl);
         this.client = client;
         this.path = path;
         this.entered = entered;
@@ -34,9 +38,16 @@ public final class Barrier implements AutoCloseable {
 
     /** Enters the barrier and waits until the given number of clients have entered. */
     public static Barrier enter(Client client, String path, int clients) throws InterruptedException {
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        return enter(client, path, clients, null);
+    }
+
+    /** Like {@link #enter(Client, String, int)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Barrier enter(Client client, String path, int clients, @Nullable List<Acl> acl)
+            throws InterruptedException {
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
+        requests.ensure(path, InheritedAcl.Use.STATE);
         String entered = requests.createOnce(path, ENTERED, List.of(""), null).get(0);
-        Barrier barrier = new Barrier(client, path, ZnodePath.name(entered));
+        Barrier barrier = new Barrier(client, path, ZnodePath.name(entered), acl);
         boolean all = false;
         try {
             barrier.awaitAll(clients, requests);
@@ -101,7 +112,7 @@ public final class Barrier implements AutoCloseable {
      * @throws IllegalStateException if the barrier is closed during the wait
      */
     public void leave() throws InterruptedException {
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         List<String> done = requests.createOnce(path, DONE + entered + "-", List.of(""), null);
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline(), waiting)) {
             while (!areAllDone(requests.retry(() -> client.children(path, signal.watcher(path)))

@@ -2,11 +2,13 @@ package io.zookit.recipes;
 
 import io.zookit.client.Client;
 import io.zookit.client.Data;
+import io.zookit.model.Acl;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A candidate in a leader election. Candidates lead one at a time, in the order of joining, until they resign or their session ends. Thread-safe. */
 public final class Election implements AutoCloseable {
@@ -26,7 +28,12 @@ public final class Election implements AutoCloseable {
      * @param name returned by {@link #leader} while this candidate leads
      */
     public static Election join(Client client, String path, String name) {
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        return join(client, path, name, null);
+    }
+
+    /** Like {@link #join(Client, String, String)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Election join(Client client, String path, String name, @Nullable List<Acl> acl) {
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         byte[] data = name.getBytes(StandardCharsets.UTF_8);
         return new Election(client, WaitQueueEntry.append(client, requests, path, CANDIDATE, List.of(""), data));
     }

@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
+import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
@@ -34,8 +35,9 @@ public final class Group implements AutoCloseable {
             Client client,
             String path,
             Consumer<SortedMap<String, String>> listener,
-            Consumer<ClientException> failed) {
-        Requests.of(client).ensure(path);
+            Consumer<ClientException> failed,
+            @Nullable List<Acl> acl) {
+        Requests.of(client).withAcl(acl).ensure(path);
         subscription = Subscription.start(
                 client,
                 path,
@@ -75,8 +77,14 @@ public final class Group implements AutoCloseable {
      * @return empty if the name is already in use, by this or another session
      */
     public static Optional<Member> join(Client client, String path, String name, String text) {
+        return join(client, path, name, text, null);
+    }
+
+    /** Like {@link #join(Client, String, String, String)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Optional<Member> join(Client client, String path, String name, String text, @Nullable List<Acl> acl) {
         String own = ZnodePath.child(path, name);
-        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT);
+        Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
+        List<Acl> ownAcl = requests.aclBelow(path, InheritedAcl.Use.DATA);
         RetryLimit limit = requests.retryLimit();
         // Whether an earlier create of this call may have succeeded although its response was lost.
         boolean open = false;
@@ -85,11 +93,13 @@ public final class Group implements AutoCloseable {
                 boolean before = open;
                 try {
                     open = true;
-                    requests.await(client.create(own, text.getBytes(StandardCharsets.UTF_8), CreateMode.EPHEMERAL));
+                    requests.await(
+                            client.create(own, text.getBytes(StandardCharsets.UTF_8), CreateMode.EPHEMERAL, ownAcl, 0));
                 } catch (ClientException failure) {
                     open = before || failure.mayHaveHappened();
                     if (failure.code() == ErrorCode.NO_NODE) {
                         requests.ensure(path);
+                        ownAcl = requests.aclBelow(path, InheritedAcl.Use.DATA);
                         continue;
                     }
                     if (failure.code() != ErrorCode.NODE_EXISTS) {
@@ -133,7 +143,17 @@ public final class Group implements AutoCloseable {
             String path,
             Consumer<SortedMap<String, String>> listener,
             Consumer<ClientException> failed) {
-        return new Group(client, path, listener, failed);
+        return follow(client, path, listener, failed, null);
+    }
+
+    /** Like {@link #follow(Client, String, Consumer, Consumer)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Group follow(
+            Client client,
+            String path,
+            Consumer<SortedMap<String, String>> listener,
+            Consumer<ClientException> failed,
+            @Nullable List<Acl> acl) {
+        return new Group(client, path, listener, failed, acl);
     }
 
     /** Returns the members and their texts as last received. */

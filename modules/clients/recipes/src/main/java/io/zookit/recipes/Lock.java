@@ -1,11 +1,13 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Client;
+import io.zookit.model.Acl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A held distributed lock, either exclusive or shared among readers. Requests are granted in order of arrival. Thread-safe.
@@ -63,13 +65,24 @@ public final class Lock implements AutoCloseable {
         return exclusive(client, path, Deadline.NO_LIMIT).orElseThrow();
     }
 
+    /** Like {@link #exclusive(Client, String)}, with the ACL of the znodes that it creates. */
+    public static Lock exclusive(Client client, String path, List<Acl> acl) throws InterruptedException {
+        return exclusive(client, path, Deadline.NO_LIMIT, acl).orElseThrow();
+    }
+
     /**
      * Waits for a limited time until the lock has no other holder. A zero timeout acquires a free lock.
      *
      * @return empty after the timeout, or a few seconds later if no server responds
      */
     public static Optional<Lock> exclusive(Client client, String path, Duration patience) throws InterruptedException {
-        return acquire(client, path, Mode.EXCLUSIVE, patience);
+        return exclusive(client, path, patience, null);
+    }
+
+    /** Like {@link #exclusive(Client, String, Duration)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Optional<Lock> exclusive(Client client, String path, Duration patience, @Nullable List<Acl> acl)
+            throws InterruptedException {
+        return acquire(client, path, Mode.EXCLUSIVE, patience, acl);
     }
 
     /** Waits until the lock has no exclusive holder. */
@@ -77,14 +90,26 @@ public final class Lock implements AutoCloseable {
         return shared(client, path, Deadline.NO_LIMIT).orElseThrow();
     }
 
-    /** Waits for a limited time until the lock has no exclusive holder. Returns empty after the timeout. */
-    public static Optional<Lock> shared(Client client, String path, Duration patience) throws InterruptedException {
-        return acquire(client, path, Mode.SHARED, patience);
+    /** Like {@link #shared(Client, String)}, with the ACL of the znodes that it creates. */
+    public static Lock shared(Client client, String path, List<Acl> acl) throws InterruptedException {
+        return shared(client, path, Deadline.NO_LIMIT, acl).orElseThrow();
     }
 
-    private static Optional<Lock> acquire(Client client, String path, Mode mode, Duration timeout)
+    /** Waits for a limited time until the lock has no exclusive holder. Returns empty after the timeout. */
+    public static Optional<Lock> shared(Client client, String path, Duration patience) throws InterruptedException {
+        return shared(client, path, patience, null);
+    }
+
+    /** Like {@link #shared(Client, String, Duration)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static Optional<Lock> shared(Client client, String path, Duration patience, @Nullable List<Acl> acl)
             throws InterruptedException {
-        Requests requests = Requests.waiting(client, timeout);
+        return acquire(client, path, Mode.SHARED, patience, acl);
+    }
+
+    private static Optional<Lock> acquire(
+            Client client, String path, Mode mode, Duration timeout, @Nullable List<Acl> acl)
+            throws InterruptedException {
+        Requests requests = Requests.waiting(client, timeout).withAcl(acl);
         WaitQueueEntry entry;
         try {
             entry = WaitQueueEntry.append(client, requests, path, mode.prefix, mode.suffixes(), null);

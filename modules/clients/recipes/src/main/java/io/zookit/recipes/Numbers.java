@@ -2,7 +2,10 @@ package io.zookit.recipes;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A distributed generator of unique sequence numbers. It uses the data version of a single znode as its counter. */
 public final class Numbers {
@@ -14,7 +17,12 @@ public final class Numbers {
      * @throws ClientException if the znode is not writable, the session has ended, or the connection was lost repeatedly
      */
     public static int next(Client client, String path) {
-        Requests requests = Requests.of(client);
+        return next(client, path, null);
+    }
+
+    /** Like {@link #next(Client, String)}, with the ACL of the znodes that it creates; null derives it from their parents. */
+    public static int next(Client client, String path, @Nullable List<Acl> acl) {
+        Requests requests = Requests.of(client).withAcl(acl);
         WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {

@@ -31,6 +31,7 @@ final class Requests {
     private final Client client;
     private final Deadline deadline;
     private final boolean waitsForSession;
+    private @Nullable List<Acl> acl;
 
     private Requests(Client client, Duration timeout, boolean waitsForSession) {
         this.client = client;
@@ -49,6 +50,44 @@ final class Requests {
      */
     static Requests waiting(Client client, Duration timeout) {
         return new Requests(client, timeout, true);
+    }
+
+    /** Sets the ACL of all znodes that the call creates; null derives each from its parent. */
+    Requests withAcl(@Nullable List<Acl> chosen) {
+        acl = chosen;
+        return this;
+    }
+
+    /** Returns the ACL for a new child. May create the parent. */
+    List<Acl> aclBelow(String parent, InheritedAcl.Use use) {
+        while (true) {
+            Optional<List<Acl>> found = aclIfExists(parent, use);
+            if (found.isPresent()) {
+                return found.get();
+            }
+            ensure(parent);
+        }
+    }
+
+    /** Returns the ACL for a new child, or empty if it depends on a parent that does not exist. */
+    Optional<List<Acl>> aclIfExists(String parent, InheritedAcl.Use use) {
+        if (acl != null) {
+            return Optional.of(acl);
+        }
+        try {
+            return ifExists(() -> client.accessList(parent))
+                    .map(found -> InheritedAcl.of(parent, found.entries(), use));
+        } catch (ClientException failure) {
+            if (failure.code() != ErrorCode.NO_AUTH) {
+                throw failure;
+            }
+            if (use != InheritedAcl.Use.MARKER) {
+                failure.addSuppressed(new IllegalStateException("The ACL of " + parent
+                        + " is unreadable. If this client may create children there, pass an ACL to the recipe."));
+                throw failure;
+            }
+            return Optional.of(Acl.READ_UNSAFE);
+        }
     }
 
     Deadline deadline() {
@@ -118,14 +157,7 @@ final class Requests {
      */
     List<String> createOnce(String parent, String prefix, List<String> suffixes, byte @Nullable [] data) {
         String unique = prefix + client.environment().randomUuid() + "-";
-        List<Change> creates = suffixes.stream()
-                .<Change>map(suffix -> new Change.Create(
-                        ZnodePath.child(parent, unique + suffix),
-                        data,
-                        CreateMode.EPHEMERAL_SEQUENTIAL,
-                        Acl.OPEN_UNSAFE,
-                        0))
-                .toList();
+        List<Change> creates = sequentialCreates(parent, unique, suffixes, data);
         RetryLimit limit = retryLimit();
         boolean mayExist = false;
         try {
@@ -139,6 +171,7 @@ final class Requests {
                     mayExist = failure.mayHaveHappened();
                     if (failure.code() == ErrorCode.NO_NODE) {
                         ensure(parent);
+                        creates = sequentialCreates(parent, unique, suffixes, data);
                         continue;
                     }
                     limit.check(failure);
@@ -157,6 +190,15 @@ final class Requests {
         }
     }
 
+    private List<Change> sequentialCreates(
+            String parent, String unique, List<String> suffixes, byte @Nullable [] data) {
+        List<Acl> own = aclBelow(parent, data == null ? InheritedAcl.Use.MARKER : InheritedAcl.Use.DATA);
+        return suffixes.stream()
+                .<Change>map(suffix -> new Change.Create(
+                        ZnodePath.child(parent, unique + suffix), data, CreateMode.EPHEMERAL_SEQUENTIAL, own, 0))
+                .toList();
+    }
+
     /**
      * Returns the paths of the children whose names start with a prefix. Syncs first, because the connected server may
      * lag behind the server that executed the create.
@@ -173,15 +215,19 @@ final class Requests {
 
     /** Creates a znode and its missing ancestors: as containers, or as persistent znodes if the server has no containers. */
     void ensure(String path) {
+        ensure(path, InheritedAcl.Use.PARENT);
+    }
+
+    void ensure(String path, InheritedAcl.Use use) {
         while (!exists(path)) {
             ensure(ZnodePath.parent(path));
             try {
-                create(path, CreateMode.CONTAINER);
+                create(path, CreateMode.CONTAINER, use);
             } catch (ClientException failure) {
                 if (failure.code() != ErrorCode.UNIMPLEMENTED) {
                     throw failure;
                 }
-                create(path, CreateMode.PERSISTENT);
+                create(path, CreateMode.PERSISTENT, use);
             }
         }
     }
@@ -189,7 +235,7 @@ final class Requests {
     /** Like {@link #ensure}, but the znode itself is persistent. */
     void ensurePersistent(String path) {
         ensure(ZnodePath.parent(path));
-        create(path, CreateMode.PERSISTENT);
+        create(path, CreateMode.PERSISTENT, InheritedAcl.Use.STATE);
     }
 
     private boolean exists(String path) {
@@ -201,9 +247,10 @@ final class Requests {
         return ifExists(() -> client.stat(path, null)).isPresent();
     }
 
-    private void create(String path, CreateMode mode) {
+    private void create(String path, CreateMode mode, InheritedAcl.Use use) {
+        List<Acl> own = aclBelow(ZnodePath.parent(path), use);
         try {
-            retry(() -> client.create(path, null, mode));
+            retry(() -> client.create(path, null, mode, own, 0));
         } catch (ClientException failure) {
             // NO_NODE: the server has just removed the empty parent container. The caller checks again.
             if (failure.code() != ErrorCode.NODE_EXISTS && failure.code() != ErrorCode.NO_NODE) {

@@ -30,11 +30,22 @@ public final class WorkQueue {
 
     private final Client client;
     private final String path;
+    private final @Nullable List<Acl> acl;
 
     /**
      * @param path the parent znode of the items
      */
     public WorkQueue(Client client, String path) {
+        this(client, path, null);
+    }
+
+    /**
+     * @param path the parent znode of the items
+     * @param acl the ACL of the znodes that this object creates, which must grant consumers READ, CREATE and DELETE; null
+     *     derives it from their parents
+     */
+    public WorkQueue(Client client, String path, @Nullable List<Acl> acl) {
+        this.acl = acl == null ? null : List.copyOf(acl);
         this.client = client;
         this.path = path;
     }
@@ -63,12 +74,16 @@ public final class WorkQueue {
         }
     }
 
+    private List<Change> creates(String marker, byte @Nullable [] data, Requests requests) {
+        List<Acl> own = requests.aclBelow(path, InheritedAcl.Use.ITEM);
+        return List.of(
+                ephemeral(marker, own),
+                new Change.Create(ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, own, 0));
+    }
+
     private void store(String marker, byte @Nullable [] data) {
-        List<Change> creates = List.of(
-                ephemeral(marker),
-                new Change.Create(
-                        ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, Acl.OPEN_UNSAFE, 0));
-        Requests requests = Requests.of(client);
+        Requests requests = Requests.of(client).withAcl(acl);
+        List<Change> creates = creates(marker, data, requests);
         WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {
@@ -80,6 +95,7 @@ public final class WorkQueue {
                     return;
                 } else if (failure.code() == ErrorCode.NO_NODE) {
                     requests.ensure(path);
+                    creates = creates(marker, data, requests);
                 } else {
                     attempts.failed(failure);
                 }
@@ -94,7 +110,7 @@ public final class WorkQueue {
 
     /** Waits for a limited time for the oldest unclaimed item and claims it. Returns empty after the timeout. */
     public Optional<Item> take(Duration patience) throws InterruptedException {
-        Requests requests = Requests.waiting(client, patience);
+        Requests requests = Requests.waiting(client, patience).withAcl(acl);
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline())) {
             do {
                 for (String name : names(signal, requests)) {
@@ -134,8 +150,12 @@ public final class WorkQueue {
         String claim = ZnodePath.child(item, CLAIM);
         String marker = claim + "-" + client.environment().randomUuid();
         while (requests.ifExists(() -> client.get(claim, signal.watcher(claim))).isEmpty()) {
+            Optional<List<Acl>> own = requests.aclIfExists(item, InheritedAcl.Use.MARKER);
+            if (own.isEmpty()) {
+                break;
+            }
             try {
-                if (createClaim(marker, claim, requests)) {
+                if (createClaim(marker, claim, own.get(), requests)) {
                     long token = requests.retry(() -> client.stat(marker, null)).czxid();
                     Data work = requests.retry(() -> client.get(item, null));
                     return Optional.of(new Item(client, item, marker, work.bytes(), token));
@@ -154,9 +174,9 @@ public final class WorkQueue {
     }
 
     /** Creates the claim and its marker. Returns false if another consumer claimed the item first. */
-    private boolean createClaim(String marker, String claim, Requests requests) {
+    private boolean createClaim(String marker, String claim, List<Acl> own, Requests requests) {
         try {
-            requests.retry(() -> client.multi(List.of(ephemeral(marker), ephemeral(claim))));
+            requests.retry(() -> client.multi(List.of(ephemeral(marker, own), ephemeral(claim, own))));
             return true;
         } catch (ClientException failure) {
             if (failure.code() != ErrorCode.NODE_EXISTS) {
@@ -166,8 +186,8 @@ public final class WorkQueue {
         }
     }
 
-    private static Change ephemeral(String path) {
-        return new Change.Create(path, null, CreateMode.EPHEMERAL, Acl.OPEN_UNSAFE, 0);
+    private static Change ephemeral(String path, List<Acl> acl) {
+        return new Change.Create(path, null, CreateMode.EPHEMERAL, acl, 0);
     }
 
     private static boolean isAt(ClientException failure, ErrorCode code, String path) {
