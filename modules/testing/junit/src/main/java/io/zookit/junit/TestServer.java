@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 final class TestServer implements Servers {
     private static final String CLIENT_PORT = "clientPort";
     private static final String SECURE_CLIENT_PORT = "secureClientPort";
+    private static final String WHITELIST = "4lw.commands.whitelist";
     private static final String NONE = "0";
     private static final String HOST = "127.0.0.1";
 
@@ -71,6 +72,10 @@ final class TestServer implements Servers {
         Config.Builder config = Config.builder().dataDir(directory.path());
         if (readsSystemProperties) {
             config.systemProperties(Config.processProperties());
+        }
+        if (config.build().entry(WHITELIST).isEmpty()) {
+            // As in Curator's TestingServer.
+            config.set(WHITELIST, "*");
         }
         boolean isSecure = !settings.getOrDefault(SECURE_CLIENT_PORT, NONE).equals(NONE);
         if (isSecure) {

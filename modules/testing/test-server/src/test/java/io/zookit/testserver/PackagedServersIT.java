@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -209,6 +210,24 @@ class PackagedServersIT {
                 assertNotNull(session.zk.exists("/ttl", false));
                 assertNull(session.zk.exists("/mine", false));
             }
+        }
+    }
+
+    @Test
+    void fourLetterCommandsAreAllowedUnlessRestricted() throws Exception {
+        try (ZookitTestServer server = new ZookitTestServer()) {
+            assertEquals("imok", command(server, "ruok"));
+            assertTrue(command(server, "stat").contains("Mode: standalone"));
+            setProperty("zookeeper.4lw.commands.whitelist", "stat");
+            server.restart();
+            assertTrue(command(server, "ruok").contains("not in the whitelist"));
+        }
+    }
+
+    private static String command(ZookitTestServer server, String command) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.getOutputStream().write(command.getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
     }
 }
