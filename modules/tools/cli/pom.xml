@@ -105,6 +105,17 @@
                 </includes>
             </resource>
             <resource>
+                <directory>../../../templates/protocol-plugin</directory>
+                <targetPath>project-templates/protocol</targetPath>
+            </resource>
+            <resource>
+                <directory>../../../templates/storage-plugin</directory>
+                <targetPath>project-templates/protocol</targetPath>
+                <includes>
+                    <include>pom.xml</include>
+                </includes>
+            </resource>
+            <resource>
                 <directory>../../../templates/metrics-plugin</directory>
                 <targetPath>project-templates/metrics</targetPath>
             </resource>

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,73 @@ class NewPluginsIT {
                 assertTrue(reportText.contains("zookeeper.znode_count "), reportText);
             }
         }
+    }
+
+    @Test
+    void aProtocolWriteReturnsItsResultThroughAFollower() throws Exception {
+        Path folder = Files.createDirectories(directory.resolve("projects"));
+        Page guide = Page.of("docs/writing-a-protocol-plugin.md");
+        type(folder, guide.linesFrom("\"$KIT\"/bin/zkTool.sh plugin new"));
+        maven.run(0, folder.resolve("protocol-counter"), "verify");
+        type(folder.resolve("protocol-counter"), START.linesFrom("\"$KIT\"/bin/zkTool.sh plugin install"));
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory.resolve("protocol"), 2).with("plugin.protocol=counter")) {
+            ensemble.members().forEach(member -> member.runs(kit));
+            Member follower = ensemble.startAll().awaitFollower();
+            try (Client client = Client.connect(follower.connectString());
+                    Socket socket = new Socket(InetAddress.getLoopbackAddress(), follower.clientPort())) {
+                client.zk().create("/n", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                Waiting.until(() -> isAnnounced(client), () -> "the extension is announced");
+                exchange(
+                        socket,
+                        ByteBuffer.allocate(CONNECT_BYTES)
+                                .putInt(0)
+                                .putLong(0)
+                                .putInt(30_000)
+                                .putLong(0)
+                                .putInt(PASSWORD_BYTES)
+                                .put(new byte[PASSWORD_BYTES]));
+                byte[] addFive = ByteBuffer.allocate(14)
+                        .putInt(2)
+                        .put(Client.bytes("/n"))
+                        .putLong(5)
+                        .array();
+                assertEquals(
+                        5,
+                        exchange(
+                                        socket,
+                                        ByteBuffer.allocate(100)
+                                                .putInt(1)
+                                                .putInt(700)
+                                                .put(addFive))
+                                .getLong(16));
+                ByteBuffer multi = ByteBuffer.allocate(100).putInt(2).putInt(14);
+                for (int i = 0; i < 2; i++) {
+                    multi.putInt(700).put((byte) 0).putInt(-1).put(addFive);
+                }
+                ByteBuffer results =
+                        exchange(socket, multi.putInt(-1).put((byte) 1).putInt(-1));
+                assertEquals(List.of(10L, 15L), List.of(results.getLong(25), results.getLong(42)));
+            }
+        }
+    }
+
+    private static boolean isAnnounced(Client client) throws Exception {
+        try {
+            client.zk().getData("/extensions/counter-1", false, null);
+            return true;
+        } catch (KeeperException.NoNodeException notYet) {
+            return false;
+        }
+    }
+
+    private static ByteBuffer exchange(Socket socket, ByteBuffer request) throws IOException {
+        socket.setSoTimeout((int) Running.PATIENCE.toMillis());
+        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+        out.writeInt(request.position());
+        out.write(request.array(), 0, request.position());
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        return ByteBuffer.wrap(in.readNBytes(in.readInt()));
     }
 
     @Test

@@ -116,6 +116,7 @@ final class ExpandedMulti {
                 MultiHeader.writeError(reply, ErrorCode.RUNTIME_INCONSISTENCY);
                 continue;
             }
+            int start = next;
             while (part.request() instanceof Write && !endsExpansion(txn.parts().get(next))) {
                 next++;
             }
@@ -126,7 +127,7 @@ final class ExpandedMulti {
                 MultiHeader.writeError(reply, result.error());
             } else if (part.request() instanceof Write write) {
                 new MultiHeader(part.operation().number(), false, ErrorCode.OK.code()).write(reply);
-                write.respond(reply);
+                write.respond(txn, outcome, start, next - 1, reply);
             } else {
                 standard.accept(result, reply);
             }

@@ -3,14 +3,17 @@ package io.zookit.operation;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
+import io.zookit.spi.protocol.AppliedChange;
 import io.zookit.spi.protocol.ExtendedWrite;
 import io.zookit.spi.protocol.RequestReader;
 import io.zookit.spi.protocol.WriteView;
 import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -71,9 +74,22 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
             return operation.calls.execute(() -> write.execute(tree));
         }
 
-        void respond(JuteWriter reply) {
+        /** Writes the response from the parts of the transaction that this write produced, up to an exclusive end. */
+        void respond(Txn.Multi txn, Outcome outcome, int start, int end, JuteWriter reply) {
+            List<AppliedChange> changes = new ArrayList<>(end - start);
+            for (int i = start; i < end; i++) {
+                Txn part = txn.parts().get(i);
+                Outcome result = outcome.parts().get(i);
+                byte[] data = part instanceof Txn.Create create
+                        ? create.data()
+                        : part instanceof Txn.SetData set ? set.data() : null;
+                changes.add(new AppliedChange(
+                        Objects.requireNonNull(result.path()),
+                        data == null ? new byte[0] : data.clone(),
+                        result.stat()));
+            }
             operation.calls.execute(() -> {
-                write.respond(new ExtensionResponse(reply));
+                write.respond(changes, new ExtensionResponse(reply));
                 return ErrorCode.OK;
             });
         }
@@ -142,6 +158,7 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
 
     @Override
     public void writeReply(Write request, Txn txn, Outcome outcome, JuteWriter reply) {
-        request.respond(reply);
+        // The last part only marks the end of the changes.
+        request.respond((Txn.Multi) txn, outcome, 0, outcome.parts().size() - 1, reply);
     }
 }

@@ -10,6 +10,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.protocol.ExtendedRead;
+import io.zookit.spi.protocol.ExtendedWrite;
 import io.zookit.spi.protocol.ProtocolExtension;
 import io.zookit.spi.protocol.ProtocolExtensionProvider;
 import io.zookit.spi.protocol.RequestReader;
@@ -117,10 +118,29 @@ public abstract class ProtocolExtensionContract {
     void aReadRevealsNothingWithoutReadPermission() {
         forEach(extension().reads(), (sample, read) -> {
             for (Visibility visibility : List.of(Visibility.UNREADABLE, Visibility.ONLY_TOP_READABLE)) {
-                assertEquals(
-                        run(read, new SampleTree(visibility, 1)),
-                        run(read, new SampleTree(visibility, 2)),
-                        () -> sample + " " + visibility);
+                SampleTree tree = new SampleTree(visibility, 1);
+                List<Object> result = run(read, tree);
+                assertTrue(
+                        !tree.readSecretData || result.equals(List.of(ErrorCode.NO_AUTH)),
+                        () -> sample + " uses data without checking READ permission");
+                assertEquals(result, run(read, new SampleTree(visibility, 2)), () -> sample + " " + visibility);
+            }
+        });
+    }
+
+    @Test
+    void aWriteRevealsNothingWithoutReadPermission() {
+        forEach(extension().writes(), (sample, write) -> {
+            for (Visibility visibility : List.of(Visibility.UNREADABLE, Visibility.ONLY_TOP_READABLE)) {
+                SampleTree tree = new SampleTree(visibility, 1);
+                List<Object> result = run(write, tree);
+                // Any other failure may depend on the data, as in a comparison with a guess.
+                assertTrue(
+                        !tree.readSecretData
+                                || List.<Object>of(ErrorCode.OK, ErrorCode.NO_AUTH)
+                                        .contains(result.get(0)),
+                        () -> sample + " tests data without checking READ permission");
+                assertEquals(result, run(write, new SampleTree(visibility, 2)), () -> sample + " " + visibility);
             }
         });
     }
@@ -129,13 +149,14 @@ public abstract class ProtocolExtensionContract {
     void theResponseToAWriteDoesNotDependOnWhereItWasExecuted() {
         var writes = extension().writes();
         forEach(writes, (sample, write) -> {
-            assertEquals(ErrorCode.OK, write.execute(new SampleTree(Visibility.OPEN, 1)), sample::toString);
+            SampleTree tree = new SampleTree(Visibility.OPEN, 1);
+            assertEquals(ErrorCode.OK, write.execute(tree), sample::toString);
             SampleFields onLeader = new SampleFields(List.of());
-            write.respond(onLeader);
+            write.respond(tree.changes, onLeader);
             SampleFields onFollower = new SampleFields(List.of());
             Objects.requireNonNull(writes.get(sample.opcode()))
                     .apply(new SampleFields(sample.fields()))
-                    .respond(onFollower);
+                    .respond(tree.changes, onFollower);
             assertEquals(onLeader.written, onFollower.written, sample::toString);
         });
     }
@@ -168,5 +189,16 @@ public abstract class ProtocolExtensionContract {
         SampleFields response = new SampleFields(List.of());
         ErrorCode result = read.execute(tree, response);
         return result == ErrorCode.OK ? List.of(result, response.written) : List.of(result);
+    }
+
+    /** Runs a write and returns what the client can learn: the error code, the response and the readable changes. */
+    private static List<Object> run(ExtendedWrite write, SampleTree tree) {
+        ErrorCode result = write.execute(tree);
+        if (result != ErrorCode.OK) {
+            return List.of(result);
+        }
+        SampleFields response = new SampleFields(List.of());
+        write.respond(tree.changes, response);
+        return List.of(result, response.written, tree.readableWrites());
     }
 }

@@ -32,7 +32,10 @@ final class PluginNewCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "auth, metrics, session, storage or transport.")
+    @Parameters(
+            index = "0",
+            paramLabel = "KIND",
+            description = "auth, metrics, protocol, session, storage or transport.")
     private String kind = "";
 
     @Parameters(

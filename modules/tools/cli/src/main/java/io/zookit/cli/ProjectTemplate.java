@@ -22,6 +22,8 @@ final class ProjectTemplate {
             "token",
             "metrics",
             "graphite",
+            "protocol",
+            "counter",
             "session",
             "patient",
             "storage",
@@ -49,7 +51,7 @@ final class ProjectTemplate {
         }
         String oldType = word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
         // First normalize the templates that differ from the rest: one is a plugin of Zookit itself and uses its
-        // package, and three reuse the pom.xml of the storage template.
+        // package, and four reuse the pom.xml of the storage template.
         rename("\\bio\\.zookit\\." + kind + "\\." + word + "\\b", "com.example.zookit." + word);
         rename("\\bio/zookit/" + kind + "/" + word + "\\b", "com/example/zookit/" + word);
         rename("\\bstorage-journal\\b", kind + "-" + word);

@@ -90,7 +90,8 @@ class ProjectTemplateTest {
         }
         IllegalArgumentException unknown =
                 assertThrows(IllegalArgumentException.class, () -> ProjectTemplate.of("consensus", "mine", "org.acme"));
-        assertEquals("consensus: expected auth, metrics, session, storage or transport", unknown.getMessage());
+        assertEquals(
+                "consensus: expected auth, metrics, protocol, session, storage or transport", unknown.getMessage());
         assertThrows(IllegalArgumentException.class, () -> ProjectTemplate.of("auth", "mine", "org.new"));
         assertThrows(IllegalArgumentException.class, () -> ProjectTemplate.of("auth", "mine", "../x"));
     }

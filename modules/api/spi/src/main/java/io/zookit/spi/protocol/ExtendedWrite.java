@@ -1,6 +1,7 @@
 package io.zookit.spi.protocol;
 
 import io.zookit.model.ErrorCode;
+import java.util.List;
 
 /**
  * A write request of a protocol extension, decoded and ready to run. It expands into standard znode changes, which the
@@ -20,6 +21,15 @@ public interface ExtendedWrite {
 
     /** Writes the response body after a success. Runs on the client's server, which may not have run {@link #execute}, so it can use only the request. */
     default void respond(ResponseWriter response) {}
+
+    /**
+     * Like {@link #respond(ResponseWriter)}, for a write that returns a result. The server calls only this method.
+     *
+     * @param changes the successful changes that {@link #execute} made, in order
+     */
+    default void respond(List<AppliedChange> changes, ResponseWriter response) {
+        respond(response);
+    }
 
     /** Returns whether the request may add data, in which case it is refused while disk space is low. */
     default boolean grows() {
