@@ -46,6 +46,24 @@ jdk_tools() {
   done
 }
 
+# Prints the JDK modules that the classes of a distribution use or that its module descriptors require, separated by commas. The jars are
+# analyzed as plain classes, because the libraries of several plugins, or even of one, need not form a valid module graph.
+jdk_modules() (
+  set -e
+  mkdir "$1/classes"
+  CDPATH='' cd "$1/classes"
+  for jar in ../lib/*.jar ../plugins/*/*.jar; do
+    directory="$(basename "$jar" .jar)-$(cksum < "$jar" | tr -cd 0-9)"
+    [ -d "$directory" ] || (mkdir "$directory" && cd "./$directory" && "$tools/jar" -J-XX:TieredStopAtLevel=1 -xf "../$jar")
+  done
+  required="$(find . -name module-info.class -exec "$tools/javap" {} + | sed -n '/requires.* static /d; s/^ *requires.* \([^ ]*\);$/\1/p')"
+  find . -name module-info.class -delete
+  used="$("$tools/jdeps" --ignore-missing-deps --print-module-deps ./* | tail -n 1 | tr , '\n')"
+  cd ..
+  rm -rf classes
+  "$tools/java" --list-modules | sed 's/@.*//' | grep -Fx -e "$required" -e "$used" | paste -s -d , -
+)
+
 with_runtime=no
 if [ "${1:-}" = "--runtime" ]; then
   with_runtime=yes
@@ -124,9 +142,7 @@ cp -R "$ZOOCFGDIR/." "$work/conf"
 
 if [ "$with_runtime" = yes ]; then
   # What no class names: JMX as zkServer.sh switches it on, the curves of TLS, and jcmd, for a look at a live server.
-  modules="$("$tools/jdeps" --multi-release 17 --ignore-missing-deps --print-module-deps \
-    --module-path "$work/lib$(printf ":$work/plugins/%s" "${names[@]}")" "$work"/lib/*.jar "$work"/plugins/*/*.jar \
-    | tail -n 1),jdk.management.agent,jdk.crypto.ec,jdk.jcmd"
+  modules="$(jdk_modules "$work"),jdk.management.agent,jdk.crypto.ec,jdk.jcmd"
   "$tools/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --compress 2 --output "$work/runtime"
   # The classes every Java starts with, in the form in which they are mapped and not read; a JDK comes with them, jlink leaves them out.
   "$work/runtime/bin/java" -Xshare:dump > /dev/null

@@ -9,6 +9,7 @@ module io.zookit.tck {
 
     exports io.zookit.tck;
 
+    uses io.zookit.spi.storage.StorageProvider;
     uses io.zookit.spi.auth.AuthSchemeProvider;
     uses io.zookit.spi.auth.IdentityGrantProvider;
     uses io.zookit.spi.protocol.ProtocolExtensionProvider;

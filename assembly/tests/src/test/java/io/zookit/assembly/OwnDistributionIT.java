@@ -2,6 +2,7 @@ package io.zookit.assembly;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -39,7 +40,8 @@ class OwnDistributionIT {
         tool(Distribution.built(), "plugin", "new", "storage", "journal");
         Path plugin = directory.resolve("storage-journal");
         String built = maven.run(0, plugin, "verify");
-        for (String test : List.of("JournalLogTest", "JournalFilesTest", "PackagingIT", "ServedIT")) {
+        for (String test :
+                List.of("JournalLogTest", "JournalArchiveTest", "JournalFilesTest", "PackagingIT", "ServedIT")) {
             assertTrue(built.contains("Running com.example.zookit.journal." + test), built);
         }
         maven.install(plugin, "com.example", "storage-journal", "1.0.0", "jar");
@@ -75,6 +77,17 @@ class OwnDistributionIT {
             server.restart();
             try (Client client = Client.connect(server)) {
                 assertTrue(client.zk().exists("/a", false) != null, "the next build has the data");
+                client.zk().delete("/a", -1);
+                tool(
+                        kit,
+                        "undelete",
+                        "/a",
+                        "--yes",
+                        "--data",
+                        server.data().toString(),
+                        "--server",
+                        server.connectString());
+                assertNotNull(client.zk().exists("/a", false), "a generated storage has a history");
             }
         }
         assertTrue(tool(kit, "plugin", "list").contains("in plugins/storage-journal"), "the list of plugins");

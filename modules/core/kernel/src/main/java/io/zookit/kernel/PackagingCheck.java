@@ -11,8 +11,11 @@ import io.zookit.kernel.loading.ProviderLoader;
 import io.zookit.kernel.loading.ServiceFiles;
 import io.zookit.kernel.loading.SpiVersion;
 import io.zookit.kernel.settings.PluginSettings;
+import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
+import io.zookit.spi.storage.StorageCodecProvider;
+import io.zookit.spi.storage.StorageWrapperProvider;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleReference;
@@ -84,7 +87,10 @@ public final class PackagingCheck {
                 problems.add(shown + "has no module-info. Add one.");
                 continue;
             }
-            if (!descriptor.exports().isEmpty() || !descriptor.opens().isEmpty() || descriptor.isOpen()) {
+            // A package may be exported or opened to a named library, such as a JSON mapper.
+            if (descriptor.exports().stream().anyMatch(exports -> !exports.isQualified())
+                    || descriptor.opens().stream().anyMatch(opens -> !opens.isQualified())
+                    || descriptor.isOpen()) {
                 problems.add(shown + "exports or opens a package. A plugin exports nothing.");
             }
             if (PluginLayer.compiledSpi(descriptor).isEmpty()) {
@@ -105,8 +111,8 @@ public final class PackagingCheck {
     private void checkLoaded() {
         ModuleLayer server = PackagingCheck.class.getModule().getLayer();
         List<Problem> found = new ArrayList<>();
-        PluginLayer.define(directory, server, problems).ifPresent(layer -> {
-            List<DiscoveredPlugin> candidates = ProviderLoader.of(layer, directory.place(), found);
+        PluginLayer.define(directory, server, problems).ifPresent(code -> {
+            List<DiscoveredPlugin> candidates = ProviderLoader.of(code, directory.place(), found);
             if (candidates.isEmpty() && found.isEmpty()) {
                 problems.add(directory.place() + ": no provider was found in its layer.");
             }
@@ -136,6 +142,10 @@ public final class PackagingCheck {
     }
 
     private void checkCreate(DiscoveredPlugin candidate) {
+        if (candidate.provider() instanceof StorageWrapperProvider) {
+            // It needs a storage to wrap; StorageWrapperContract supplies one.
+            return;
+        }
         List<Setting> settings = candidate.provider().settings();
         Config config =
                 Config.of(Map.of("dataDir", workDirectory.toAbsolutePath().toString()));
@@ -143,17 +153,18 @@ public final class PackagingCheck {
         Surroundings machine = Surroundings.ofMachine("packaging-check");
         try {
             ContextLoader context = ContextLoader.of(candidate.provider());
-            Object product = context.call(() -> candidate
-                    .provider()
-                    .create(new ServerPluginContext(
-                            values,
-                            machine.clock(),
-                            new SplittableRandom(machine.randomSeed()),
-                            machine.serverName(),
-                            config.dataDir(),
-                            config.dataLogDir(),
-                            context.loader(),
-                            new PluginMetrics())));
+            PluginContext environment = new ServerPluginContext(
+                    values,
+                    machine.clock(),
+                    new SplittableRandom(machine.randomSeed()),
+                    machine.serverName(),
+                    config.dataDir(),
+                    config.dataLogDir(),
+                    context.loader(),
+                    new PluginMetrics());
+            Object product = context.call(() -> candidate.provider() instanceof StorageCodecProvider codec
+                    ? codec.codec(environment)
+                    : candidate.provider().create(environment));
             // A closeable plugin must be safe to close even if it was never started.
             if (product instanceof AutoCloseable closeable) {
                 closeable.close();

@@ -16,11 +16,14 @@ import io.zookit.kernel.settings.SchemeNames;
 import io.zookit.kernel.settings.Selection;
 import io.zookit.kernel.settings.SettingKeys;
 import io.zookit.spi.Lifecycle;
+import io.zookit.spi.PluginContext;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.auth.IdentityGrantProvider;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageProvider;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +48,7 @@ final class PluginAssembler {
     private final Config config;
     private final Surroundings surroundings;
     private final Set<PluginKind> kinds;
+    private final StorageStack storages;
     private final List<Problem> problems = new ArrayList<>();
     /** The exception from the last plugin that rejected its settings. */
     private @Nullable SettingException refused;
@@ -57,6 +61,7 @@ final class PluginAssembler {
         this.config = config;
         this.surroundings = surroundings;
         this.kinds = kinds;
+        this.storages = new StorageStack(config);
     }
 
     /** Returns the errors, warnings and notes collected so far. */
@@ -162,8 +167,17 @@ final class PluginAssembler {
         SplittableRandom random = new SplittableRandom(surroundings.randomSeed());
         settings.forEach((candidate, declared) -> {
             PluginSettings values = new PluginSettings(candidate.name(), declared, config, problems);
+            boolean isStorage = candidate.name().kind() == PluginKind.STORAGE;
+            if (isStorage && !storages.isReadyFor(candidate.name())) {
+                return;
+            }
             try {
                 Object product = make(candidate, values, random.split());
+                if (isStorage) {
+                    // The server uses only the outermost layer.
+                    products.keySet().removeIf(inner -> inner.name().kind() == PluginKind.STORAGE);
+                    storages.push((Storage) product);
+                }
                 boolean reloadable =
                         candidate.provider() instanceof IdentityGrantProvider provider && provider.reloadable();
                 products.put(
@@ -196,18 +210,19 @@ final class PluginAssembler {
 
     private Object make(DiscoveredPlugin candidate, PluginSettings values, RandomGenerator random) {
         ContextLoader context = ContextLoader.of(candidate.provider());
+        PluginContext environment = new ServerPluginContext(
+                values,
+                surroundings.clock(),
+                random,
+                surroundings.serverName(),
+                storages.directory(candidate.name(), config.dataDir()),
+                storages.directory(candidate.name(), config.dataLogDir()),
+                context.loader(),
+                numbers);
         return context.make(() -> Objects.requireNonNull(
-                candidate
-                        .provider()
-                        .create(new ServerPluginContext(
-                                values,
-                                surroundings.clock(),
-                                random,
-                                surroundings.serverName(),
-                                config.dataDir(),
-                                config.dataLogDir(),
-                                context.loader(),
-                                numbers)),
+                candidate.provider() instanceof StorageProvider storage
+                        ? storages.create(storage, environment)
+                        : candidate.provider().create(environment),
                 "create returned null"));
     }
 }

@@ -149,7 +149,7 @@ public final class Plugins {
                     .map(candidate -> candidate.name().id())
                     .collect(Collectors.joining(","));
             Origin origin = config.entry(key).map(ConfigEntry::origin).orElse(new Origin.Default());
-            byKey.put(key, new ConfigEntry(key, ids, origin));
+            byKey.put(key, new ConfigEntry(key, kind == PluginKind.STORAGE ? Selection.storage(config) : ids, origin));
         }
         declared(found, reportedByCheck).forEach((candidate, settings) -> new PluginSettings(
                         candidate.name(), settings, config, reportedByCheck)

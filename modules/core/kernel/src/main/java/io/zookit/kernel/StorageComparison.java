@@ -5,11 +5,13 @@ import io.zookit.kernel.settings.Selection;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -43,41 +45,85 @@ public final class StorageComparison {
     }
 
     /**
-     * Returns the non-empty directories of the other storages, by storage id.
+     * Returns the other storages that may have data, by name, each with its known directories.
      *
      * @throws IOException if a data directory cannot be read
      */
     public Map<String, List<StoredData>> others() throws IOException {
         String chosen = Selection.storage(config);
         Map<String, List<StoredData>> others = new TreeMap<>();
+        StorageOwnership ownership = ownership();
+        List<Path> own = ownership.paths(chosen);
         Set<Path> directories = new LinkedHashSet<>(List.of(config.dataDir()));
         directories.add(config.dataLogDir());
         for (Path directory : directories) {
             for (StoredData data : StoredData.in(directory)) {
-                if (!data.storage().isEmpty() && !data.storage().equals(chosen)) {
+                if (!data.storage().isEmpty() && !data.storage().equals(chosen) && !own.contains(data.folder())) {
                     others.computeIfAbsent(data.storage(), id -> new ArrayList<>())
                             .add(data);
                 }
             }
         }
+        for (String storage : ownership.storages()) {
+            List<Path> paths = ownership.paths(storage);
+            if (!storage.equals(chosen) && !paths.isEmpty()) {
+                others.putIfAbsent(
+                        storage,
+                        paths.stream().map(path -> new StoredData(path, 0)).toList());
+            }
+        }
+        ownership
+                .owner()
+                .filter(owner -> !owner.equals(chosen))
+                .ifPresent(owner -> others.putIfAbsent(owner, List.of()));
         return others;
+    }
+
+    private StorageOwnership ownership() throws IOException {
+        return StorageOwnership.read(config.dataDir(), config.dataLogDir());
+    }
+
+    /** Returns the storage that presumably has the current data. A conversion by an earlier release marked only its source. */
+    private Optional<String> owner(Storage chosen) throws IOException {
+        StorageOwnership ownership = ownership();
+        Optional<String> owner = ownership.exists()
+                ? ownership.owner()
+                : Optional.ofNullable(chosen.values().get(StoredExtent.GIVEN_TO))
+                        .map(name -> new String(name, StandardCharsets.UTF_8));
+        return owner.filter(name -> !StorageOwnership.isStandard(name) && !name.equals(storage(config)));
     }
 
     /**
      * Returns a message with remedies for each storage that has newer data than the selected one.
      *
-     * @param chosen the selected storage, which must be open and not empty
+     * @param chosen the selected storage, which must be open
      * @throws IOException if a data directory cannot be read
      */
     public List<String> newerThan(Storage chosen) throws IOException {
         Map<String, List<StoredData>> others = others();
+        Optional<String> owner = owner(chosen);
+        owner.ifPresent(name -> others.putIfAbsent(name, List.of()));
         List<String> findings = new ArrayList<>();
         if (others.isEmpty()) {
             return findings;
         }
         StoredExtent own = StoredExtent.of(chosen);
         others.forEach((storage, folders) -> {
-            StoredExtent other = extentOf(storage, folders);
+            StoredExtent other;
+            try {
+                other = extentOf(storage);
+            } catch (StartException | StorageException unreadable) {
+                if (owner.equals(Optional.of(storage))) {
+                    findings.add(unreadableOwner(storage, unreadable));
+                    return;
+                }
+                LOG.warn(
+                        "Cannot open the data in {} to check whether it is newer than the configured storage; comparing by file names instead: {}",
+                        folders.get(0).folder(),
+                        unreadable.getMessage());
+                other = new StoredExtent(
+                        folders.stream().mapToLong(StoredData::newestName).max().orElse(0), 0, 0, false);
+            }
             if (own.isOlderThan(other)) {
                 findings.add(finding(chosen, own, storage, folders, other));
             }
@@ -87,8 +133,9 @@ public final class StorageComparison {
 
     private String finding(
             Storage chosen, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
-        List<String> paths =
-                folders.stream().map(each -> each.folder().toString()).toList();
+        List<String> paths = folders.isEmpty()
+                ? List.of("the data of the storage " + storage)
+                : folders.stream().map(each -> each.folder().toString()).toList();
         return String.join(" and ", paths) + " (" + other + ") contains a newer version of the data in "
                 + chosen.location() + " (" + own
                 + "). To use the newer data: plugin.storage=" + storage + ", or bin/zkTool.sh convert --set-aside "
@@ -102,27 +149,20 @@ public final class StorageComparison {
                 + (config.dataLogDir().equals(config.dataDir()) ? "" : "," + config.dataLogDir());
     }
 
-    /**
-     * Opens another storage with its plugin to determine its extent. If that fails, the file names give a lower bound.
-     */
-    private StoredExtent extentOf(String storage, List<StoredData> folders) {
-        Config other = Config.builder()
-                .set("plugin.storage", storage)
-                .dataDir(config.dataDir())
-                .set("dataLogDir", config.dataLogDir().toAbsolutePath())
-                .build();
+    private String unreadableOwner(String owner, RuntimeException failure) {
+        return config.dataDir() + " belongs to the storage " + owner + ", which cannot be opened ("
+                + failure.getMessage() + "). To use its data: plugin.storage=" + owner
+                + ". To abandon its data, write owner=" + storage(config) + " into "
+                + config.dataDir().resolve(StorageOwnership.FILE);
+    }
+
+    /** Opens another storage with its plugin to determine its extent. */
+    private StoredExtent extentOf(String storage) {
+        Config other = StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir());
         try (Storage opened = Plugins.loadStorage(other, source, surroundings)) {
             opened.open();
             opened.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
             return StoredExtent.of(opened);
-        } catch (StartException | StorageException unreadable) {
-            LOG.warn(
-                    "Cannot open the data in {} to check whether it is newer than the configured storage; comparing by file names instead: {}",
-                    folders.get(0).folder(),
-                    unreadable.getMessage());
-            long newest =
-                    folders.stream().mapToLong(StoredData::newestName).max().orElse(0);
-            return new StoredExtent(newest, 0, 0, false);
         }
     }
 }

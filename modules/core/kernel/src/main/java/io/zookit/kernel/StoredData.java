@@ -13,9 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The directory of one storage within a server's data directory. Each file-based storage has its own directory, named
+ * The directory of one storage within a server's data directory. Each standard storage has its own directory, named
  * after the storage's id and format version, such as {@code mapdb-1}. The files in that directory are named
  * {@code log.} or {@code snapshot.} followed by a zxid.
+ * {@link StorageOwnership} covers storages with any other layout.
  *
  * @param folder the directory
  * @param newestName the highest zxid in a file name; the data extends at least to this transaction

@@ -41,7 +41,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ContextLoaderTest {
     /** Pure ones, which run for every request, and what only hands out a part. */
     private static final Set<String> DIRECT = Set.of(
-            "scheme", "valid", "matches", "expandsAuth", "userName", "log", "snapshots", "values", "zxid", "record");
+            "scheme",
+            "valid",
+            "matches",
+            "expandsAuth",
+            "isAttribute",
+            "userName",
+            "log",
+            "snapshots",
+            "values",
+            "zxid",
+            "record");
 
     private static final Set<Class<?>> PARTS = Set.of(
             TransactionLog.class,

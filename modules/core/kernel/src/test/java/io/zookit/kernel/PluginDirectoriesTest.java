@@ -15,13 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plugins in directories, and every message about what can be wrong with them. */
 class PluginDirectoriesTest {
@@ -246,11 +247,54 @@ class PluginDirectoriesTest {
     }
 
     @Test
-    void pluginMustNotBundleModulesProvidedByTheServer() throws IOException {
-        Files.copy(ServerLayer.place(org.slf4j.Logger.class), jar("storage-mapdb/slf4j-api.jar"));
+    void pluginMustNotBundleModulesProvidedByTheServer() {
+        PluginJar.spi(jar("storage-mapdb/spi.jar"), "1.0");
         assertEquals(
-                List.of("plugins/storage-mapdb: module org.slf4j is provided by the server. Remove slf4j-api.jar."),
+                List.of("plugins/storage-mapdb: module io.zookit.spi is provided by the server. Remove spi.jar."),
                 failures(""));
+    }
+
+    @Test
+    void aBundledSlf4jIsIgnored() throws IOException {
+        Files.copy(ServerLayer.place(org.slf4j.Logger.class), jar("storage-mapdb/slf4j-api.jar"));
+        assertEquals(List.of(), failures(""));
+    }
+
+    @Test
+    void anEmptyModuleOfTheJdkNeedsNoOption() {
+        PluginJar.storage("a.rocks", "rocks").directive("requires java.se;").write(jar("storage-rocks/a.jar"));
+        assertEquals(List.of(), failures("plugin.storage=rocks"));
+    }
+
+    /** A shared package, a package of the JDK, a file name with a keyword, and a module name that occurs twice. */
+    @ParameterizedTest
+    @CsvSource({
+        "two-1.0.jar, common",
+        "xml-apis-1.0.jar, javax.xml.parsers",
+        "two-native_2.13-1.0.jar, other",
+        "one-1.0-extra.jar, other"
+    })
+    void librariesThatAreNotValidModulesWork(String file, String packageName) throws IOException {
+        plainLibrary("one-1.0.jar", "common", "One");
+        plainLibrary(file, packageName, "Two");
+        PluginJar.storage(
+                        "a.rocks",
+                        "rocks",
+                        "",
+                        "try { Class.forName(\"common.One\"); Class.forName(\"" + packageName + ".Two\"); }"
+                                + " catch (ClassNotFoundException e) { throw new IllegalStateException(e); }")
+                .write(jar("storage-rocks/a.jar"));
+        assertEquals(List.of(), failures("plugin.storage=rocks"));
+        assertEquals(List.of(), PackagingCheck.check(jar("storage-rocks"), directory));
+    }
+
+    private void plainLibrary(String file, String packageName, String type) throws IOException {
+        Path jar = PluginJar.module("library")
+                .source(packageName + "." + type, "package " + packageName + "; public class " + type + " {}")
+                .write(jar("storage-rocks/" + file));
+        try (FileSystem zip = FileSystems.newFileSystem(jar)) {
+            Files.delete(zip.getPath("module-info.class"));
+        }
     }
 
     @Test
@@ -454,18 +498,20 @@ class PluginDirectoriesTest {
                 .write(jar("storage-rocks/a.jar"));
         List<String> faults = new ArrayList<>();
         PluginDirectory found = PluginDirectory.read(plugins.resolve("storage-rocks"), "plugins/storage-rocks");
-        ModuleLayer layer = PluginLayer.define(found, above, faults).orElseThrow(() -> new AssertionError(faults));
-        Class<?> seen = layer.findLoader("a.rocks").loadClass("some.library.Words");
+        ClassLoader loader = PluginLayer.define(found, above, faults)
+                .orElseThrow(() -> new AssertionError(faults))
+                .loader();
+        Class<?> seen = loader.loadClass("some.library.Words");
         assertEquals("own", seen.getField("TEXT").get(null));
 
         PluginJar.jar("--create", "--file=" + jar("storage-rocks/old-1.0.jar"), "-C", directory.toString(), "theirs");
         PluginDirectory mixed = PluginDirectory.read(plugins.resolve("storage-rocks"), "plugins/storage-rocks");
-        assertEquals(Optional.empty(), PluginLayer.define(mixed, above, faults));
+        ClassLoader classPath = PluginLayer.define(mixed, above, faults)
+                .orElseThrow(() -> new AssertionError(faults))
+                .loader();
         assertEquals(
-                List.of(
-                        "plugins/storage-rocks: module some.library is provided by the server. Remove library.jar, or give"
-                                + " old-1.0.jar a module-info: without one it would see both."),
-                faults);
+                "own",
+                classPath.loadClass("some.library.Words").getField("TEXT").get(null));
     }
 
     private static PluginJar library(String text) {

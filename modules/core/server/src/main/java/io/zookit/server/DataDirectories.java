@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.StorageComparison;
+import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
 import io.zookit.spi.storage.Storage;
 import java.io.IOException;
@@ -11,9 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Validates the data directories before anything is written to them. */
 final class DataDirectories {
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectories.class);
+
     /** The subdirectory in which Apache ZooKeeper stores its log and snapshots. */
     private static final String APACHE_DATA = "version-2";
 
@@ -70,7 +75,10 @@ final class DataDirectories {
             throw new DataDirectoryException(directory.toAbsolutePath()
                     + " is not writable by this user. Change its owner or mode, or set dataDir.");
         }
-        if (!config.dataDirAutocreate() && keepsFiles(config) && !holdsFolders(directory)) {
+        if (!config.dataDirAutocreate()
+                && keepsFiles(config)
+                && !holdsFolders(directory)
+                && !Files.exists(directory.resolve(StorageOwnership.FILE))) {
             throw new DataDirectoryException(directory.toAbsolutePath()
                     + " contains no storage directory, and datadir.autocreate=false. The volume may not be mounted. Mount"
                     + " the volume, or correct dataDir; for a new server run bin/zkServer-initialize.sh, or start once"
@@ -133,7 +141,6 @@ final class DataDirectories {
         try {
             if (!ownData) {
                 refuseAnyData(config, storage.location());
-                return;
             }
             List<String> newer = comparison.newerThan(storage);
             if (!newer.isEmpty()) {
@@ -153,9 +160,11 @@ final class DataDirectories {
      */
     static void refuseAnyData(Config config, String location) throws IOException {
         String own = StorageComparison.storage(config);
+        List<Path> ownPaths =
+                StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(own);
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
             for (StoredData foreign : Files.isDirectory(directory) ? StoredData.in(directory) : List.<StoredData>of()) {
-                if (foreign.storage().equals(own)) {
+                if (foreign.storage().equals(own) || ownPaths.contains(foreign.folder())) {
                     // Skip the selected storage's own directory: even an empty storage may already have created a file.
                     continue;
                 }
@@ -170,6 +179,18 @@ final class DataDirectories {
                                 + " start. Either select the storage that reads the data (plugin.storage=files for Apache's), or"
                                 + " convert the data (bin/zkTool.sh convert), or point dataDir to another directory to start empty.");
             }
+        }
+    }
+
+    /** Records the open storage as the owner of the directories. A full disk must not keep the server from starting. */
+    static void claim(Config config, Storage storage) {
+        try {
+            StorageOwnership.claim(config, storage);
+        } catch (IOException unwritable) {
+            LOG.warn(
+                    "Cannot record the storage plugin in {}: {}. Keep plugin.storage in the configuration; the next startup retries",
+                    config.dataDir(),
+                    unwritable.toString());
         }
     }
 }

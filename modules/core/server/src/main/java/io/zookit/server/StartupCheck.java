@@ -7,15 +7,16 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.StorageComparison;
+import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Runs the validations of {@link ZookitServer#start} without starting a server. It listens on no port, opens no storage and writes no
@@ -25,11 +26,6 @@ import java.util.Set;
  * @param joinProblems the reasons why the server would start but be rejected by the other members
  */
 public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
-    /**
-     * The storage plugins whose data directories show whether they are empty. Others may keep their data elsewhere,
-     * such as in a database.
-     */
-    private static final Set<String> BUNDLED_STORAGES = Set.of("mapdb", "files", "memory");
 
     /** Validates the configuration and the plugins that it chooses. */
     public static StartupCheck ofConfiguration(Config config, PluginSource source) {
@@ -63,7 +59,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
             step.run();
         } catch (StartException refused) {
             refused.reasons().forEach(message -> errors.add(Problem.error(message)));
-        } catch (DataDirectoryException | TransportException refused) {
+        } catch (DataDirectoryException | TransportException | StorageException refused) {
             errors.add(Problem.error(String.valueOf(refused.getMessage())));
         }
     }
@@ -78,7 +74,10 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
     private static void validateData(Config config, Plugins plugins) {
         DataDirectories.validate(config);
         String chosen = StorageComparison.storage(config);
-        if (!BUNDLED_STORAGES.contains(chosen)) {
+        if (!StorageOwnership.isStandard(chosen)) {
+            // Only opening such a storage shows whether it is empty. Its archive needs no lock, but needs the keys of
+            // its codecs.
+            var unused = plugins.storage().archive();
             return;
         }
         try {

@@ -7,6 +7,7 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.SnapshotRequestFile;
 import io.zookit.kernel.StartException;
+import io.zookit.kernel.StorageAdapters;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.ReloadReport;
@@ -152,6 +153,7 @@ public final class ZookitServer implements AutoCloseable {
         storage.open();
         storage.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
         DataDirectories.refuseForeignData(config, storage, new StorageComparison(config, source, surroundings));
+        DataDirectories.claim(config, storage);
         LOG.info("Using the data in {}", storage.location());
 
         ServerIdentity identity = ServerIdentity.of(config);
@@ -180,9 +182,8 @@ public final class ZookitServer implements AutoCloseable {
                 plugins::progress,
                 new NamedThreads(name, "standstill-watch"));
         snapshotRequests.start(workers);
-        storage.archive()
-                .map(archive -> new ServerHistory(watched, archive, config.dataDir(), surroundings.clock()))
-                .ifPresent(watched::setHistory);
+        watched.setHistory(
+                new ServerHistory(watched, StorageAdapters.archive(storage), config.dataDir(), surroundings.clock()));
         watched.serves(pipeline.inspection(), pipeline.state(), transport, new NamedThreads(name, "status"));
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);

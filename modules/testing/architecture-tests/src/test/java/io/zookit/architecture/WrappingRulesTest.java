@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rules about classes that put themselves before an implementation of a contract. */
@@ -63,7 +64,10 @@ class WrappingRulesTest {
     private static boolean declares(JavaClass type, JavaMethod method) {
         String[] parameters =
                 method.getRawParameterTypes().stream().map(JavaClass::getName).toArray(String[]::new);
-        return type.tryGetMethod(method.getName(), parameters).isPresent();
+        return Stream.concat(Stream.of(type), type.getRawInterfaces().stream().filter(base -> base.getSimpleName()
+                        .startsWith("Forwarding")))
+                .anyMatch(owner ->
+                        owner.tryGetMethod(method.getName(), parameters).isPresent());
     }
 
     private interface Contract {

@@ -12,6 +12,7 @@ import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,6 +41,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
     @Override
     public List<String> repairs() {
         return given.repairs();
+    }
+
+    @Override
+    public List<Path> paths() {
+        return given.paths();
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +39,8 @@ public abstract class ServedPluginContract {
     /** Returns the directory as it would be installed under {@code plugins/}, such as {@code target/plugin}. */
     protected abstract Path pluginDirectory();
 
-    /** Returns additional {@code zoo.cfg} keys, such as plugin settings that have no default. */
+    /** Returns additional {@code zoo.cfg} keys, such as plugin settings that have no default. For a storage codec or wrapper, include
+     * the keys that select it with the storage {@code files}, which must be a test dependency. */
     protected Map<String, String> configuration() {
         return Map.of();
     }
@@ -65,16 +65,18 @@ public abstract class ServedPluginContract {
      */
     protected void whileItServes(int clientPort) throws Exception {}
 
-    @BeforeEach
-    void installPlugins() throws IOException {
+    private void installPlugins() throws IOException {
         Path plugin = pluginDirectory().toAbsolutePath();
         assertTrue(
                 Files.isDirectory(plugin),
                 () -> plugin + " does not exist. Run this contract after the package phase, which creates it.");
-        ServerProcess.install(plugin, home);
+        ServerProcess.install(plugin, home, configuration());
     }
 
     final ServerProcess startedOrNot() throws IOException {
+        if (!Files.exists(home.resolve("plugins"))) {
+            installPlugins();
+        }
         return ServerProcess.start(home, configuration());
     }
 

@@ -49,6 +49,8 @@ final class ServerProcess implements AutoCloseable {
     /** The storage used when testing other plugin kinds. It needs no libraries. */
     private static final String MEMORY = "memory";
 
+    private static final String STORAGE = "plugin.storage";
+
     private final Process process;
     private final List<String> output = new ArrayList<>();
     private final int port;
@@ -135,9 +137,14 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Installs the plugin under test, and the other plugins that a server requires, in the server's directory. */
-    static void install(Path plugin, Path home) throws IOException {
+    static void install(Path plugin, Path home, Map<String, String> configuration) throws IOException {
         copy(List.of(plugin), home.resolve("plugins").resolve(UNDER_TEST));
-        Set<ModuleReference> underTest = ModuleFinder.of(plugin).findAll();
+        List<ModuleReference> underTest;
+        try (Stream<Path> jars = Files.list(plugin)) {
+            underTest = jars.flatMap(jar -> modulesIn(jar).stream()).toList();
+        }
+        // A codec or a wrapper needs the storage that the test selects.
+        String storage = configuration.getOrDefault(STORAGE, MEMORY).replaceFirst(".*\\+", "");
         Set<String> kinds = underTest.stream()
                 .flatMap(module -> kindsOf(module.descriptor()).stream())
                 .collect(Collectors.toSet());
@@ -148,6 +155,9 @@ final class ServerProcess implements AutoCloseable {
                 PluginKind.METRICS.word(),
                 PluginKind.MANAGEMENT.word(),
                 PluginKind.PROTOCOL.word()));
+        if (configuration.containsKey(STORAGE)) {
+            kinds.remove(PluginKind.STORAGE.word());
+        }
         Set<String> ofServer = withRequired(SERVER).keySet();
         for (ModuleReference module : found().values()) {
             String name = module.descriptor().name();
@@ -156,7 +166,7 @@ final class ServerProcess implements AutoCloseable {
                     && Collections.disjoint(own, kinds)
                     && underTest.stream()
                             .noneMatch(each -> each.descriptor().name().equals(name));
-            if (another && (!own.contains(PluginKind.STORAGE.word()) || name.endsWith("." + MEMORY))) {
+            if (another && (!own.contains(PluginKind.STORAGE.word()) || name.endsWith("." + storage))) {
                 Map<String, Path> libraries = withRequired(name);
                 libraries.keySet().removeAll(ofServer);
                 copy(List.copyOf(libraries.values()), home.resolve("plugins").resolve(name));
@@ -214,17 +224,20 @@ final class ServerProcess implements AutoCloseable {
         Map<String, ModuleReference> found = new HashMap<>();
         for (String property : List.of("java.class.path", "jdk.module.path")) {
             for (String entry : System.getProperty(property, "").split(File.pathSeparator, -1)) {
-                try {
-                    ModuleFinder.of(Path.of(entry))
-                            .findAll()
-                            .forEach(module ->
-                                    found.putIfAbsent(module.descriptor().name(), module));
-                } catch (FindException noModule) {
-                    // For example, a jar whose file name does not yield a valid module name.
-                }
+                modulesIn(Path.of(entry))
+                        .forEach(module -> found.putIfAbsent(module.descriptor().name(), module));
             }
         }
         return found;
+    }
+
+    private static Set<ModuleReference> modulesIn(Path entry) {
+        try {
+            return ModuleFinder.of(entry).findAll();
+        } catch (FindException noModule) {
+            // For example, a jar whose file name does not yield a valid module name.
+            return Set.of();
+        }
     }
 
     private static Path place(@Nullable ModuleReference module) {
@@ -295,11 +308,14 @@ final class ServerProcess implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
                         "the plugin could not be loaded; PluginPackagingContract reports the cause"));
-        if (underTest.kind() != PluginKind.STORAGE) {
-            config.set("plugin.storage", MEMORY);
+        boolean hasStorage = config.build().entry(STORAGE).isPresent();
+        if (underTest.kind() != PluginKind.STORAGE && !hasStorage) {
+            config.set(STORAGE, MEMORY);
         }
         String chosen = underTest.kind() == PluginKind.AUTH ? "world," + underTest.id() : underTest.id();
-        config.set("plugin." + underTest.kind().word(), chosen);
+        if (underTest.kind() != PluginKind.STORAGE || !hasStorage) {
+            config.set("plugin." + underTest.kind().word(), chosen);
+        }
         // Use reflection, because this module is built before the server.
         Class<?> type = Class.forName(SERVER + ".ZookitServer");
         try (AutoCloseable server = (AutoCloseable)

@@ -1,5 +1,6 @@
 package io.zookit.cli;
 
+import io.zookit.history.IndexDirectory;
 import io.zookit.kernel.StoredExtent;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Zxid;
@@ -72,6 +73,10 @@ final class Conversion {
             written = write(source);
             compare(written.sum(), written.copy().storage());
             if (origin.isBeside(target)) {
+                origin.claim(source);
+            }
+            target.claim(written.copy().storage());
+            if (origin.isBeside(target)) {
                 source.values().put(StoredExtent.GIVEN_TO, target.storage().getBytes(StandardCharsets.UTF_8));
             }
             written.copy().close();
@@ -89,6 +94,10 @@ final class Conversion {
         if (origin.isBeside(target)) {
             out.println("a server with plugin.storage=" + origin.storage()
                     + " will not start on the converted source data");
+        }
+        if (target.storage().contains("+") && !origin.storage().contains("+")) {
+            out.println("note: the source is not encoded. When you no longer need it, delete " + origin.paths()
+                    + " and " + origin.config().dataDir().resolve(IndexDirectory.NAME));
         }
         out.flush();
     }

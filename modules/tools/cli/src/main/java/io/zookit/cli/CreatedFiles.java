@@ -22,8 +22,8 @@ import java.util.Set;
  * to the correct owner.
  */
 final class CreatedFiles {
-    /** The scan depth below a data directory, which covers the storage directories and the files in them. */
-    private static final int DEPTH = 2;
+    /** The scan depth below a data directory, which covers the files of an encoded storage with subdirectories. */
+    private static final int DEPTH = 4;
 
     private final List<Root> roots;
     /** The paths that existed at the start, with their owners; empty if the file system has no owners. */

@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.config.Config;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StorageComparison;
+import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
 import io.zookit.spi.storage.Storage;
@@ -13,9 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The location of a server's data on this machine: a storage plugin and its directories.
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param config the configuration of a server that uses this data
  */
 record DataLocation(String text, Config config) {
-    private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9-]*):([^,]+)(?:,(.+))?");
+    private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
 
     /**
      * @param text the path of a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the default storage is
@@ -69,6 +70,17 @@ record DataLocation(String text, Config config) {
             } catch (IOException e) {
                 throw new ToolException(each + " cannot be read: " + e);
             }
+        }
+        String[] directories = text.split(",", 2);
+        try {
+            Optional<String> owner = StorageOwnership.read(
+                            Path.of(directories[0]), Path.of(directories[directories.length - 1]))
+                    .owner();
+            if (owner.isPresent()) {
+                return owner.get() + ":" + text;
+            }
+        } catch (IOException e) {
+            throw new ToolException(text + " cannot be read: " + e);
         }
         return found.stream()
                 .filter(data -> !data.storage().isEmpty())
@@ -151,14 +163,37 @@ record DataLocation(String text, Config config) {
         return Plugins.loadStorage(config, main.pluginSource(), Surroundings.ofMachine("tool"));
     }
 
-    /** Returns the log and snapshot files in the directories named after this storage. */
+    StorageOwnership ownership() throws IOException {
+        return StorageOwnership.read(config.dataDir(), config.dataLogDir());
+    }
+
+    /** Records an open storage as the owner of this location. */
+    void claim(Storage storage) {
+        try {
+            StorageOwnership.claim(config, storage);
+        } catch (IOException e) {
+            throw new ToolException("cannot record the storage plugin in " + config.dataDir() + ": " + e);
+        }
+    }
+
+    /** Returns the existing files and directories of this storage, directly in the data directories. */
+    List<Path> paths() {
+        try {
+            return ownership().paths(storage());
+        } catch (IOException e) {
+            throw new ToolException(text + " cannot be read: " + e);
+        }
+    }
+
+    /** Returns those files of this storage that are named like ZooKeeper's logs and snapshots. */
     List<Path> files() {
         List<Path> files = new ArrayList<>();
         try {
-            for (Path directory : directories()) {
-                for (StoredData data :
-                        Files.isDirectory(directory) ? StoredData.in(directory) : List.<StoredData>of()) {
-                    if (data.storage().equals(storage())) {
+            for (Path path : paths()) {
+                if (Files.isDirectory(path)) {
+                    // An encoded storage is one level down.
+                    for (StoredData data :
+                            storage().contains("+") ? StoredData.in(path) : List.of(new StoredData(path, 0))) {
                         files.addAll(data.files());
                     }
                 }
@@ -170,21 +205,11 @@ record DataLocation(String text, Config config) {
     }
 
     /**
-     * Returns whether a directory named after this storage exists. For a server that has not written a transaction yet,
+     * Returns whether a directory of this storage exists. For a server that has not written a transaction yet,
      * that directory is the only evidence of which storage the server uses.
      */
     boolean hasFolder() {
-        for (Path directory : directories()) {
-            try (Stream<Path> folders = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-                if (folders.anyMatch(
-                        folder -> new StoredData(folder, 0).storage().equals(storage()) && Files.isDirectory(folder))) {
-                    return true;
-                }
-            } catch (IOException e) {
-                throw new ToolException(text + " cannot be read: " + e);
-            }
-        }
-        return false;
+        return !paths().isEmpty();
     }
 
     private Opened openAny(Main main) {

@@ -1,5 +1,6 @@
 package io.zookit.cli;
 
+import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,12 +37,8 @@ final class DirectoryRenames {
     static DirectoryRenames of(DataLocation place, long nowMillis) {
         DirectoryRenames aside = new DirectoryRenames();
         try {
-            for (Path directory : place.directories()) {
-                for (StoredData data : StoredData.in(directory)) {
-                    if (data.storage().equals(place.storage())) {
-                        aside.move(data.folder(), suffix(nowMillis));
-                    }
-                }
+            for (Path path : place.paths()) {
+                aside.move(path, suffix(nowMillis));
             }
         } catch (IOException e) {
             aside.restore();
@@ -67,12 +64,18 @@ final class DirectoryRenames {
         }
         DirectoryRenames aside = new DirectoryRenames();
         try {
+            List<Path> owned = new ArrayList<>(place.paths());
+            StorageOwnership ownership = place.ownership();
+            for (String storage : ownership.storages()) {
+                owned.addAll(ownership.paths(storage));
+            }
             for (Path directory : place.directories()) {
                 Set<Path> folders = new TreeSet<>();
                 StoredData.in(directory).forEach(data -> folders.add(data.folder()));
                 // The storage's own directory may hold only its epochs.
-                folders.add(StoredData.folder(directory, place.storage()));
-                folders.remove(directory);
+                owned.stream()
+                        .filter(path -> directory.equals(path.getParent()))
+                        .forEach(folders::add);
                 folders.removeAll(place.directories());
                 for (Path folder : folders) {
                     Path to = Files.createDirectories(directory.resolve("data" + suffix(nowMillis)))

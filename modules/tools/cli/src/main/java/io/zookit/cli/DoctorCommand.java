@@ -114,6 +114,15 @@ final class DoctorCommand implements Callable<Integer> {
         Config config = place.config();
         String storage = Plugins.loadStorage(config, tools.pluginSource(), Surroundings.ofMachine("tool"))
                 .location();
+        try {
+            place.ownership()
+                    .owner()
+                    .filter(owner -> !owner.equals(place.storage()))
+                    .ifPresent(owner -> findings.add(config.dataDir() + " belongs to the storage " + owner
+                            + ". Select it with plugin.storage, or convert its data with zkTool.sh convert"));
+        } catch (IOException e) {
+            findings.add(config.dataDir() + " cannot be examined: " + e);
+        }
         for (Path directory : place.directories()) {
             try {
                 List<StoredData> others = Files.isDirectory(directory) ? StoredData.in(directory) : List.of();

@@ -7,6 +7,8 @@ import io.zookit.history.HistoryText;
 import io.zookit.history.IndexDirectory;
 import io.zookit.history.QueryLimits;
 import io.zookit.kernel.StartException;
+import io.zookit.kernel.StorageAdapters;
+import io.zookit.kernel.StorageOwnership;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -47,27 +49,36 @@ final class HistoryOptions {
     <T> T query(Main tools, PrintWriter err, Function<History, T> query) {
         DataLocation place = place(tools);
         try (Storage storage = place.load(tools)) {
-            StorageArchive archive = storage.archive()
-                    .orElseThrow(() -> new ToolException("The storage " + place.storage() + " keeps no history."));
-            if (!place.hasFolder()) {
+            Optional<StorageArchive> archive = storage.archive();
+            if (archive.isEmpty()) {
+                return StorageCopy.read(
+                        place, tools, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
+            }
+            if (!place.hasFolder()
+                    && (StorageOwnership.isStandard(place.storage())
+                            || !storage.paths().isEmpty())) {
                 throw new ToolException(place.text() + " has no data of the storage " + place.storage()
                         + ". Specify the server's zoo.cfg or data directory with --data.");
             }
-            IndexDirectory indexes = withoutIndex ? null : indexes(tools, place, archive, err);
-            QueryLimits limits = new QueryLimits(
-                    Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
-                    "Raise ZK_SERVER_HEAP, or choose a smaller subtree.",
-                    () -> {});
-            History history = new History(archive, indexes, Long.MAX_VALUE, limits);
-            T result = query.apply(history);
-            history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
-            if (indexes != null) {
-                indexes.failure().ifPresent(failure -> err.println("warning: " + failure + ". Use --index-dir."));
-            }
-            return result;
+            return run(archive.get(), withoutIndex ? null : indexes(tools, place, archive.get(), err), err, query);
         } finally {
             err.flush();
         }
+    }
+
+    private static <T> T run(
+            StorageArchive archive, @Nullable IndexDirectory indexes, PrintWriter err, Function<History, T> query) {
+        QueryLimits limits = new QueryLimits(
+                Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
+                "Raise ZK_SERVER_HEAP, or choose a smaller subtree.",
+                () -> {});
+        History history = new History(archive, indexes, Long.MAX_VALUE, limits);
+        T result = query.apply(history);
+        history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
+        if (indexes != null) {
+            indexes.failure().ifPresent(failure -> err.println("warning: " + failure + ". Use --index-dir."));
+        }
+        return result;
     }
 
     private DataLocation place(Main tools) {
@@ -88,7 +99,7 @@ final class HistoryOptions {
         Path dataDirectory = place.config().dataDir();
         Optional<FileOwner> owner = indexDirectory == null ? FileOwner.ofDirectory(dataDirectory) : Optional.empty();
         return archive.sortedTables()
-                .or(() -> sortedTables(tools, dataDirectory, err))
+                .or(() -> archive.allowsPlaintextIndexes() ? sortedTables(tools, dataDirectory, err) : Optional.empty())
                 .map(tables -> new IndexDirectory(
                         indexDirectory != null ? indexDirectory : dataDirectory.resolve(IndexDirectory.NAME),
                         tables,

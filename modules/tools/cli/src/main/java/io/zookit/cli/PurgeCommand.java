@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.kernel.StoredData;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.text.DateFormat;
@@ -79,6 +80,18 @@ final class PurgeCommand extends DataCommand {
                 // The first purge has made room for the snapshot.
                 noSnapshot = SnapshotRequest.send(data.config().dataDir());
                 storage.purgeBeside(retained());
+            }
+            Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
+            if (archive.isPresent()) {
+                // The file names of this storage do not show what is left.
+                printLeft(
+                        archive.get().snapshots().zxids(),
+                        archive.get().segments().stream()
+                                .limit(1)
+                                .map(StorageArchive.Segment::firstZxid)
+                                .toList(),
+                        out);
+                return exitCode(noSnapshot, out);
             }
         }
         List<Path> after = data.files();

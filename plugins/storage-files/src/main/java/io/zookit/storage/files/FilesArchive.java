@@ -24,6 +24,11 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
         return new SnapshotFiles(disk, data, "");
     }
 
+    @Override
+    public boolean allowsPlaintextIndexes() {
+        return true;
+    }
+
     RetiredLog retired() {
         return new RetiredLog(disk, log, snapshots());
     }

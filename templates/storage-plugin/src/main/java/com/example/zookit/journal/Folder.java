@@ -79,6 +79,10 @@ class Folder {
         }
     }
 
+    final Path path() {
+        return path;
+    }
+
     final Path file(String name) {
         return path.resolve(name);
     }

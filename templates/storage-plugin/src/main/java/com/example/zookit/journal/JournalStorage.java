@@ -4,6 +4,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -48,6 +49,12 @@ final class JournalStorage implements Storage {
     @Override
     public String location() {
         return data + " and " + logs;
+    }
+
+    /** Lets tools find, copy and set aside the data. */
+    @Override
+    public List<Path> paths() {
+        return List.of(data.path(), logs.path());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.zookit.spi.storage;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,16 @@ public interface Storage extends AutoCloseable {
 
     /** Returns a human-readable location of the data: the directories, or a name such as {@code memory}. */
     String location();
+
+    /**
+     * Returns the files and directories, directly in the data and log directories, that hold all data of this storage.
+     * They need not exist, and the storage need not be open. The server records them, so that tools can copy the data
+     * or set it aside. If the list is empty, as by default, the server assumes the entries that are named after the
+     * plugin's id, with or without a suffix that starts with a dash or a dot.
+     */
+    default List<Path> paths() {
+        return List.of();
+    }
 
     /** Returns the transaction log. */
     TransactionLog log();
@@ -61,7 +72,8 @@ public interface Storage extends AutoCloseable {
 
     /**
      * Returns read-only access to the snapshots and log files, which {@code zkTool.sh history} and related commands need. May be called
-     * whether or not the storage is open. Empty by default.
+     * whether or not the storage is open. If it is empty, as by default, the server
+     * reads the history through {@link #log} and {@link #snapshots}, and tools open a copy of the {@link #paths}.
      */
     default Optional<StorageArchive> archive() {
         return Optional.empty();

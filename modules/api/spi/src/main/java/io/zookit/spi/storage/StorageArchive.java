@@ -58,4 +58,12 @@ public interface StorageArchive {
     default Optional<SortedTables> sortedTables() {
         return Optional.empty();
     }
+
+    /**
+     * Returns whether tools may write indexes in another plugin's format if {@link #sortedTables} is empty. Such indexes
+     * contain znode paths in plaintext.
+     */
+    default boolean allowsPlaintextIndexes() {
+        return false;
+    }
 }

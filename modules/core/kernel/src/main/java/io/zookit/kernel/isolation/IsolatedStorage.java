@@ -11,6 +11,7 @@ import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,11 @@ public final class IsolatedStorage implements Storage {
     @Override
     public String location() {
         return context.call(given::location);
+    }
+
+    @Override
+    public List<Path> paths() {
+        return context.call(given::paths);
     }
 
     @Override

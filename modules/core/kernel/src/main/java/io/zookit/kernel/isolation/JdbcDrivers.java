@@ -1,6 +1,8 @@
 package io.zookit.kernel.isolation;
 
 import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleReference;
+import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,14 +20,14 @@ public final class JdbcDrivers {
     private JdbcDrivers() {}
 
     /**
-     * Initializes the drivers in a plugin's layer. A driver that fails is skipped with a warning, because a jar may
+     * Initializes the drivers in a plugin's jars. A driver that fails is skipped with a warning, because a jar may
      * contain drivers that the plugin does not use.
      */
-    public static void initialise(ModuleLayer layer, String place) {
-        for (Module module : layer.modules()) {
-            for (ModuleDescriptor.Provides provides : module.getDescriptor().provides()) {
+    public static void initialise(Collection<ModuleReference> modules, ClassLoader loader, String place) {
+        for (ModuleReference module : modules) {
+            for (ModuleDescriptor.Provides provides : module.descriptor().provides()) {
                 if (provides.service().equals(SERVICE)) {
-                    provides.providers().forEach(driver -> initialise(driver, module.getClassLoader(), place));
+                    provides.providers().forEach(driver -> initialise(driver, loader, place));
                 }
             }
         }

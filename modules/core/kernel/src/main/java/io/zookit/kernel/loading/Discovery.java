@@ -299,14 +299,14 @@ public final class Discovery {
         }
         int before = problems.size();
         List<String> faults = new ArrayList<>();
-        Optional<ModuleLayer> layer = PluginLayer.define(directory, server, faults);
+        Optional<PluginCode> code = PluginLayer.define(directory, server, faults);
         for (String fault : faults) {
             problems.add(Problem.error(fault));
         }
-        if (layer.isPresent()) {
+        if (code.isPresent()) {
             warnOfDescriptor(directory);
-            candidates.addAll(new ContextLoader(PluginLayer.loader(layer.get()))
-                    .call(() -> ProviderLoader.of(layer.get(), directory.place(), problems)));
+            candidates.addAll(new ContextLoader(code.get().loader())
+                    .call(() -> ProviderLoader.of(code.get(), directory.place(), problems)));
         }
         if (!Problem.errorsOf(problems.subList(before, problems.size())).isEmpty()) {
             directory.nameHint().ifPresent(broken::add);

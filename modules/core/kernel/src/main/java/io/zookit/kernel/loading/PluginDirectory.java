@@ -12,6 +12,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,8 @@ public final class PluginDirectory {
     private final List<ModuleReference> providerModules = new ArrayList<>();
     private final Set<PluginKind> kinds = new TreeSet<>();
     private final List<String> faults = new ArrayList<>();
+    private final List<String> notModules = new ArrayList<>();
+    private boolean modular = true;
 
     private PluginDirectory(Path path, String place) {
         this.path = path;
@@ -82,8 +85,11 @@ public final class PluginDirectory {
         } catch (IOException unreadable) {
             directory.faults.add(place + ": cannot be read: " + unreadable);
         }
-        directory.checkPackages();
         directory.findProviders();
+        directory.checkPackages();
+        if (directory.providerModules.isEmpty()) {
+            directory.notModules.forEach(reason -> directory.faults.add(place + ": " + reason + ". Replace it."));
+        }
         directory.checkProviders();
         if (directory.faults.isEmpty() && directory.providerModules.isEmpty()) {
             directory.faults.add(place + ": no provider of a plugin in this directory"
@@ -132,14 +138,31 @@ public final class PluginDirectory {
         jars.add(jar);
         try {
             for (ModuleReference module : ModuleFinder.of(jar).findAll()) {
+                if (module.descriptor().packages().contains("org.slf4j")) {
+                    // Many libraries depend on slf4j. They log through the server's copy.
+                    jars.remove(jar);
+                    continue;
+                }
                 ModuleReference other = modules.putIfAbsent(module.descriptor().name(), module);
-                if (other != null) {
+                if (other != null
+                        && Collections.disjoint(
+                                other.descriptor().packages(),
+                                module.descriptor().packages())) {
+                    modular = false;
+                } else if (other != null) {
                     faults.add(place + ": module " + module.descriptor().name() + " is in " + fileName(other)
                             + " and in " + fileName(module) + ". Keep one of them.");
                 }
             }
         } catch (FindException broken) {
             String reason = reason(broken);
+            if (!(broken.getCause() instanceof IOException)
+                    && ClassVersionErrors.newerJava(reason).isEmpty()) {
+                // A valid jar from which no module can be derived, for example because of its name.
+                modular = false;
+                notModules.add(name(jar) + " cannot be read as a module: " + reason);
+                return;
+            }
             faults.add(place + ": " + name(jar) + " "
                     + ClassVersionErrors.newerJava(reason)
                             .orElse("cannot be read as a module: " + reason + ". Replace it."));
@@ -151,7 +174,9 @@ public final class PluginDirectory {
         for (ModuleReference module : modules.values()) {
             for (String name : new TreeSet<>(module.descriptor().packages())) {
                 ModuleReference other = owners.putIfAbsent(name, module);
-                if (other != null) {
+                if (other != null && !providerModules.contains(module) && !providerModules.contains(other)) {
+                    modular = false;
+                } else if (other != null) {
                     faults.add(place + ": package " + name + " is in " + fileName(other) + " and in " + fileName(module)
                             + ". Keep one of them.");
                     break;
@@ -173,6 +198,15 @@ public final class PluginDirectory {
                     + ". Each plugin needs its own directory. Remove the unwanted jar, or rebuild the"
                     + " plugin after mvn clean.");
         }
+    }
+
+    /** Returns whether each jar is a module, with a name and packages of its own. */
+    boolean isModular() {
+        return modular;
+    }
+
+    List<Path> jars() {
+        return jars;
     }
 
     Path path() {

@@ -2,6 +2,7 @@ package io.zookit.kernel.loading;
 
 import io.zookit.kernel.isolation.JdbcDrivers;
 import java.lang.module.Configuration;
+import java.lang.module.FindException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.lang.module.ModuleFinder;
@@ -11,19 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the module layer of one plugin directory. All its modules share one dedicated class loader, and the parent is
- * the server's layer. Plugins never see each other's libraries.
+ * the server's layer. Plugins never see each other's libraries. If the libraries do not form valid modules, the
+ * directory is loaded as a {@link PluginClassPath} instead.
  */
 public final class PluginLayer {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginLayer.class);
+
     private final PluginDirectory directory;
     private final ModuleLayer server;
     private final ModuleFinder libraries;
+    private boolean modular;
 
     private PluginLayer(PluginDirectory directory, ModuleLayer server) {
         this.directory = directory;
         this.server = server;
+        this.modular = directory.isModular();
         this.libraries = new ServerLibraries(server);
     }
 
@@ -32,30 +40,34 @@ public final class PluginLayer {
      *
      * @param server the layer that contains the SPI
      * @param faults receives the errors found
-     * @return the layer, or empty if there are errors
+     * @return the plugin's code, or empty if there are errors
      */
-    public static Optional<ModuleLayer> define(PluginDirectory directory, ModuleLayer server, List<String> faults) {
+    public static Optional<PluginCode> define(PluginDirectory directory, ModuleLayer server, List<String> faults) {
         PluginLayer layer = new PluginLayer(directory, server);
         List<String> found = new ArrayList<>(directory.faults());
         layer.checkServerModules(found);
         layer.checkSpiVersion(found);
         layer.checkRequires(found);
         if (found.isEmpty()) {
-            try {
-                ModuleLayer defined = layer.define();
-                JdbcDrivers.initialise(defined, directory.place());
-                return Optional.of(defined);
-            } catch (ResolutionException | LayerInstantiationException unresolved) {
-                found.add(directory.place() + ": cannot resolve the plugin's modules: " + unresolved.getMessage());
-            }
+            PluginCode code = layer.load();
+            JdbcDrivers.initialise(directory.modules().values(), code.loader(), directory.place());
+            return Optional.of(code);
         }
         faults.addAll(found);
         return Optional.empty();
     }
 
-    /** Returns the single class loader of a layer created by {@link #define(PluginDirectory, ModuleLayer, List)}. */
-    public static ClassLoader loader(ModuleLayer layer) {
-        return layer.modules().iterator().next().getClassLoader();
+    private PluginCode load() {
+        if (modular) {
+            try {
+                ModuleLayer layer = define();
+                return new PluginCode(layer.modules().iterator().next().getClassLoader(), layer);
+            } catch (FindException | ResolutionException | LayerInstantiationException unresolved) {
+                LOG.debug("Cannot resolve the modules of {}: {}", directory.place(), unresolved.getMessage());
+            }
+        }
+        LOG.info("Loading {} as a class path, because its libraries do not form valid modules", directory.place());
+        return new PluginCode(PluginClassPath.of(directory, server), null);
     }
 
     private ModuleLayer define() {
@@ -80,10 +92,9 @@ public final class PluginLayer {
                     + PluginDirectory.fileName(module);
             if (isShared(name)) {
                 faults.add(provided + ".");
-            } else {
-                firstAutomatic()
-                        .ifPresent(automatic -> faults.add(provided + ", or give " + PluginDirectory.fileName(automatic)
-                                + " a module-info: without one it would see both."));
+            } else if (firstAutomatic().isPresent()) {
+                // An automatic module would read both copies.
+                modular = false;
             }
         }
     }
@@ -95,7 +106,7 @@ public final class PluginLayer {
     }
 
     /** Returns whether a plugin must use the server's copy of a module because they exchange its types. */
-    private static boolean isShared(String module) {
+    static boolean isShared(String module) {
         return module.startsWith("io.zookit.")
                 || module.equals("org.slf4j")
                 || ModuleFinder.ofSystem().find(module).isPresent();
@@ -130,7 +141,12 @@ public final class PluginLayer {
                         && !directory.modules().containsKey(name)
                         && server.findModule(name).isEmpty()
                         && libraries.find(name).isEmpty()) {
-                    faults.add(missing(module.descriptor().name(), name));
+                    // Libraries often require modules that their POMs declare as optional.
+                    if (directory.providerModules().contains(module)) {
+                        faults.add(missing(module.descriptor().name(), name));
+                    } else {
+                        modular = false;
+                    }
                 }
             }
         }

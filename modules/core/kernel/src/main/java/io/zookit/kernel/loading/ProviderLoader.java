@@ -27,15 +27,12 @@ public final class ProviderLoader {
         this.where = where;
     }
 
-    /** Returns the plugins in the layer of one plugin directory, excluding services of its parent layers. */
-    public static List<DiscoveredPlugin> of(ModuleLayer layer, String place, List<Problem> problems) {
+    /** Returns the plugins in the class loader of one plugin directory, excluding services of its parents. */
+    public static List<DiscoveredPlugin> of(PluginCode code, String place, List<Problem> problems) {
         ProviderLoader services = new ProviderLoader(problems, place + ": ");
         for (ProviderKinds kind : ProviderKinds.values()) {
             services.addAll(
-                    kind,
-                    ServiceLoader.load(layer, kind.service()),
-                    type -> type.getModule().getLayer() == layer,
-                    type -> place);
+                    kind, code.services(kind.service()), type -> type.getClassLoader() == code.loader(), type -> place);
         }
         return services.candidates;
     }

@@ -12,6 +12,9 @@ import java.util.Set;
  * Finds modules that are in the server's library directory but that the server does not use, such as the Java client. A
  * plugin that requires such a module loads it into the plugin's own layer. The jars are opened only when a required
  * module is missing from both the server and the plugin.
+ *
+ * <p>It also finds the empty modules of the JDK, such as {@code java.se}, and {@code jdk.crypto.ec} since Java 22. The JVM
+ * does not resolve them by default, but libraries require them.
  */
 final class ServerLibraries implements ModuleFinder {
     private final ModuleFinder beside;
@@ -33,6 +36,10 @@ final class ServerLibraries implements ModuleFinder {
 
     @Override
     public Optional<ModuleReference> find(String name) {
+        Optional<ModuleReference> ofJdk = ModuleFinder.ofSystem().find(name);
+        if (ofJdk.isPresent()) {
+            return ofJdk.filter(module -> module.descriptor().packages().isEmpty());
+        }
         try {
             return beside.find(name);
         } catch (FindException mixed) {

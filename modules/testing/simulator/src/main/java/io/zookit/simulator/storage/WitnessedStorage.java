@@ -12,6 +12,7 @@ import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,11 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
     @Override
     public List<String> repairs() {
         return storage.repairs();
+    }
+
+    @Override
+    public List<Path> paths() {
+        return storage.paths();
     }
 
     @Override

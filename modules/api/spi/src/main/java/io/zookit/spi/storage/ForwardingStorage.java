@@ -1,0 +1,76 @@
+package io.zookit.spi.storage;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A storage that forwards every method, including those of later releases, unless an implementation overrides it. */
+public interface ForwardingStorage extends Storage {
+    /** Returns the storage that receives the calls. */
+    Storage wrapped();
+
+    @Override
+    default void open() {
+        wrapped().open();
+    }
+
+    @Override
+    default List<String> repairs() {
+        return wrapped().repairs();
+    }
+
+    @Override
+    default String location() {
+        return wrapped().location();
+    }
+
+    @Override
+    default List<Path> paths() {
+        return wrapped().paths();
+    }
+
+    @Override
+    default TransactionLog log() {
+        return wrapped().log();
+    }
+
+    @Override
+    default SnapshotStore snapshots() {
+        return wrapped().snapshots();
+    }
+
+    @Override
+    default ValueStore values() {
+        return wrapped().values();
+    }
+
+    @Override
+    default long usableBytes() {
+        return wrapped().usableBytes();
+    }
+
+    @Override
+    default boolean purgeBeside(int count) {
+        return wrapped().purgeBeside(count);
+    }
+
+    @Override
+    default Optional<StorageArchive> archive() {
+        return wrapped().archive();
+    }
+
+    @Override
+    default Optional<StorageInventory> inventory() {
+        return wrapped().inventory();
+    }
+
+    @Override
+    default void closesSoon() {
+        wrapped().closesSoon();
+    }
+
+    @Override
+    default void close() {
+        wrapped().close();
+    }
+}

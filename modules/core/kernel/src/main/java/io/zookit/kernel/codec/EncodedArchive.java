@@ -1,0 +1,74 @@
+package io.zookit.kernel.codec;
+
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SortedTables;
+import io.zookit.spi.storage.StorageArchive;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Decodes the archive of a storage. It offers no indexes, because they would hold znode paths that bypass the codec. */
+record EncodedArchive(StorageArchive stored, Coding coding) implements StorageArchive {
+    @Override
+    public EncodedSnapshots snapshots() {
+        return new EncodedSnapshots(stored.snapshots(), coding);
+    }
+
+    @Override
+    public Optional<StorageArchive.SegmentReader> read(StorageArchive.Segment segment) {
+        return stored.read(segment).map(reader -> new Records(reader, new EncodedLog.Reader(reader, coding)));
+    }
+
+    @Override
+    public Optional<SortedTables> sortedTables() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean allowsPlaintextIndexes() {
+        return false;
+    }
+
+    @Override
+    public List<StorageArchive.Segment> segments() {
+        return stored.segments();
+    }
+
+    private record Records(StorageArchive.SegmentReader stored, LogReader decoded)
+            implements StorageArchive.SegmentReader {
+        @Override
+        public boolean next() {
+            return decoded.next();
+        }
+
+        @Override
+        public long zxid() {
+            return decoded.zxid();
+        }
+
+        @Override
+        public ByteBuffer record() {
+            return decoded.record();
+        }
+
+        @Override
+        public void close() {
+            decoded.close();
+        }
+
+        @Override
+        public long previousZxid() {
+            return stored.previousZxid();
+        }
+
+        @Override
+        public long position() {
+            return stored.position();
+        }
+
+        @Override
+        public void seek(long position) {
+            stored.seek(position);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.zookit.kernel.codec;
+
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.StorageException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Stores snapshots as encoded blocks; see {@link BlockWriter}. Thread-safe. */
+record EncodedSnapshots(SnapshotStore stored, Coding coding) implements SnapshotStore {
+    /** Omits a snapshot of the initial state that the storage has written by itself, as ZooKeeper's format requires. */
+    @Override
+    public List<Long> zxids() {
+        return stored.zxids().stream()
+                .filter(zxid -> zxid != 0 || isEncoded(zxid))
+                .toList();
+    }
+
+    private boolean isEncoded(long zxid) {
+        BlockReader reader = new BlockReader(new Discarding(), coding, zxid);
+        return failureOf(stored, zxid, reader) == null || reader.isEncoded();
+    }
+
+    @Override
+    public SnapshotWriter write(long zxid) {
+        return new BlockWriter(stored.write(zxid), coding.codec(), zxid);
+    }
+
+    @Override
+    public void read(long zxid, SnapshotSink sink) {
+        stored.read(zxid, new BlockReader(sink, coding, zxid));
+    }
+
+    @Override
+    public long retain(int count) {
+        return stored.retain(countToRetain(count));
+    }
+
+    /**
+     * Returns how many snapshots the storage must keep for the given number of decodable ones to remain. The storage
+     * verifies only its own checksums.
+     *
+     * @throws StorageException if there are intact snapshots, but none can be decoded
+     */
+    int countToRetain(int count) {
+        int valid = 0;
+        List<StorageException> undecodable = new ArrayList<>();
+        for (Iterator<Long> newest = zxids().iterator(); newest.hasNext() && valid < count; ) {
+            long zxid = newest.next();
+            StorageException failure = failureOf(this, zxid, new Discarding());
+            if (failure == null) {
+                valid++;
+            } else if (failureOf(stored, zxid, new Discarding()) == null) {
+                undecodable.add(failure);
+            }
+        }
+        if (valid == 0 && !undecodable.isEmpty()) {
+            throw undecodable.get(0);
+        }
+        return count + undecodable.size();
+    }
+
+    private static @Nullable StorageException failureOf(SnapshotStore store, long zxid, SnapshotSink sink) {
+        try {
+            store.read(zxid, sink);
+            return null;
+        } catch (StorageException failure) {
+            return failure;
+        }
+    }
+
+    @Override
+    public long completedMillis(long zxid) {
+        return stored.completedMillis(zxid);
+    }
+
+    @Override
+    public boolean deleteAfter(long zxid) {
+        return stored.deleteAfter(zxid);
+    }
+
+    private static final class Discarding implements SnapshotSink {
+        @Override
+        public void session(long id, int timeoutMillis) {}
+
+        @Override
+        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {}
+
+        @Override
+        public void end(@Nullable Long digest) {}
+    }
+}

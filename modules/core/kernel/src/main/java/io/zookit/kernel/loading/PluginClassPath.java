@@ -1,0 +1,86 @@
+package io.zookit.kernel.loading;
+
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Loads a plugin whose libraries do not form valid modules, for example because two of them share a package. As in a
+ * module layer, the JDK, slf4j and the server's Zookit modules come from the server, and the plugin's jars take
+ * precedence for everything else. Thread-safe.
+ */
+final class PluginClassPath extends URLClassLoader {
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final Map<String, Module> serverPackages = new HashMap<>();
+
+    private PluginClassPath(String name, URL[] jars, ModuleLayer server) {
+        super(name, jars, ClassLoader.getPlatformClassLoader());
+        addPackages(server);
+    }
+
+    /** Creates the loader for a directory, with the modules beside the server that its jars require. */
+    static PluginClassPath of(PluginDirectory directory, ModuleLayer server) {
+        Set<URI> jars = new LinkedHashSet<>();
+        directory.jars().forEach(jar -> jars.add(jar.toUri()));
+        ModuleFinder beside = new ServerLibraries(server);
+        Deque<ModuleReference> open = new ArrayDeque<>(directory.modules().values());
+        while (!open.isEmpty()) {
+            open.remove().descriptor().requires().stream()
+                    .map(ModuleDescriptor.Requires::name)
+                    .filter(name -> server.findModule(name).isEmpty()
+                            && !directory.modules().containsKey(name))
+                    .flatMap(name -> beside.find(name).stream())
+                    .forEach(module -> {
+                        if (!module.descriptor().packages().isEmpty()
+                                && jars.add(module.location().orElseThrow())) {
+                            open.add(module);
+                        }
+                    });
+        }
+        return new PluginClassPath(
+                directory.place(), jars.stream().map(PluginClassPath::url).toArray(URL[]::new), server);
+    }
+
+    private static URL url(URI jar) {
+        try {
+            return jar.toURL();
+        } catch (MalformedURLException impossible) {
+            throw new IllegalStateException(jar + " is not a file", impossible);
+        }
+    }
+
+    private void addPackages(ModuleLayer layer) {
+        for (Module module : layer.modules()) {
+            module.getPackages().forEach(name -> serverPackages.putIfAbsent(name, module));
+        }
+        layer.parents().forEach(this::addPackages);
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> type = findLoadedClass(name);
+            Module module = serverPackages.get(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
+            if (type == null
+                    && module != null
+                    && (PluginLayer.isShared(module.getName())
+                            || findResource(name.replace('.', '/') + ".class") == null)) {
+                type = Class.forName(module, name);
+            }
+            return type == null ? findClass(name) : type;
+        }
+    }
+}

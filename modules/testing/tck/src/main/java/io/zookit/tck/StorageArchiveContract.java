@@ -1,0 +1,134 @@
+package io.zookit.tck;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.kernel.StorageAdapters;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.StorageArchive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Contract test for the archive through which history queries read a storage: its own, or the server's default. */
+public abstract class StorageArchiveContract extends StorageContract {
+    private static final int BODY_BYTES = 300;
+
+    /** Constructor for subclasses. */
+    protected StorageArchiveContract() {}
+
+    private StorageArchive archive() {
+        return StorageAdapters.archive(storage());
+    }
+
+    private void write(long first, long last) {
+        new LogRecords().write(storage().log(), first, last, BODY_BYTES);
+    }
+
+    private void writeThreeFiles() {
+        for (long first = 1; first < 30; first += 10) {
+            storage().log().roll();
+            write(first, first + 9);
+        }
+    }
+
+    /** Reads all segments, verifies each record, and returns the zxids. */
+    private List<Long> archived() {
+        List<Long> zxids = new ArrayList<>();
+        for (StorageArchive.Segment segment : archive().segments()) {
+            try (StorageArchive.SegmentReader reader = archive().read(segment).orElseThrow()) {
+                assertTrue(reader.previousZxid() < segment.firstZxid(), "previousZxid");
+                for (long expected = segment.firstZxid(); reader.next(); expected++) {
+                    assertEquals(expected, reader.zxid());
+                    assertArrayEquals(LogRecords.transaction(expected, BODY_BYTES), LogRecords.bytes(reader.record()));
+                    zxids.add(expected);
+                }
+            }
+        }
+        return zxids;
+    }
+
+    private static List<Long> range(long first, long last) {
+        return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    @Test
+    void theSegmentsHoldAllSyncedRecordsInOrder() {
+        assertEquals(List.of(), archived());
+        writeThreeFiles();
+        assertEquals(range(1, 30), archived());
+        write(31, 32);
+        fixture().reopen();
+        assertEquals(range(1, 32), archived());
+    }
+
+    @Test
+    void aPositionLeadsAnotherReaderToItsRecord() {
+        writeThreeFiles();
+        for (StorageArchive.Segment segment : archive().segments()) {
+            try (StorageArchive.SegmentReader reader = archive().read(segment).orElseThrow()) {
+                while (reader.next()) {
+                    try (StorageArchive.SegmentReader other =
+                            archive().read(segment).orElseThrow()) {
+                        other.seek(reader.position());
+                        do {
+                            assertTrue(other.next(), "the position is after the record");
+                        } while (other.zxid() < reader.zxid());
+                        assertEquals(reader.record(), other.record());
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void truncatedRecordsAreGone() {
+        writeThreeFiles();
+        storage().log().truncateAfter(15);
+        assertEquals(range(1, 15), archived());
+    }
+
+    @Test
+    void aPurgedSegmentIsAbsentWithoutAnError() {
+        writeThreeFiles();
+        StorageArchive.Segment oldest = archive().segments().get(0);
+        storage().log().purgeBefore(25);
+        long first = storage().log().firstZxid();
+        try (StorageArchive.SegmentReader reader = archive().read(oldest).orElse(null)) {
+            assertEquals(first == 1, reader != null);
+        }
+        assertEquals(range(first, 30), archived());
+    }
+
+    @Test
+    void onlyCompleteSnapshotsAreShown() {
+        try (SnapshotWriter writer = storage().snapshots().write(5)) {
+            WrittenSnapshot.writeRandom(5, 100, writer);
+        }
+        try (SnapshotWriter unfinished = storage().snapshots().write(6)) {
+            WrittenSnapshot.writeNodes(new Random(6), 100, unfinished);
+            assertEquals(List.of(5L), archive().snapshots().zxids());
+        }
+        WrittenSnapshot expected = new WrittenSnapshot();
+        WrittenSnapshot.writeRandom(5, 100, expected);
+        WrittenSnapshot found = new WrittenSnapshot();
+        archive().snapshots().read(5, found);
+        assertEquals(expected.calls(), found.calls());
+    }
+
+    @Test
+    void aCorruptRecordIsReported() {
+        needs(StorageCapability.DAMAGE);
+        writeThreeFiles();
+        fixture().damage(LogRecords.record(5, BODY_BYTES));
+        assertThrows(CorruptStorageException.class, () -> {
+            fixture().reopen();
+            archived();
+        });
+    }
+}
