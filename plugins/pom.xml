@@ -125,7 +125,7 @@
     </build>
 
     <profiles>
-        <!-- The example builds standalone, with its own tools. A server-only build skips it. -->
+        <!-- Plugins outside the standard distribution, which a server-only build skips. -->
         <profile>
             <id>everything</id>
             <activation>
@@ -134,6 +134,8 @@
                 </property>
             </activation>
             <modules>
+                <module>storage-encrypted</module>
+                <module>auth-jwt</module>
                 <module>example-auth-token</module>
             </modules>
         </profile>

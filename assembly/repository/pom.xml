@@ -23,6 +23,32 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-auth-jwt</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-storage-encrypted</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-assembly</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
@@ -141,14 +167,69 @@
                                     <fileset dir="${repository.directory}"/>
                                 </checksum>
 
+                                <!-- The example plugins as standalone projects: the POM of the storage template, with their dependencies. -->
+                                <property name="examples" location="${project.build.directory}/examples"/>
+                                <delete dir="${examples}"/>
+                                <copy file="${source}/templates/storage-plugin/pom.xml" tofile="${source}/assembly/repository/target/example-pom.xml" overwrite="true">
+                                    <filterchain>
+                                        <tokenfilter>
+                                            <filetokenizer/>
+                                            <replaceregex pattern="(Template plugin: )?storage-journal" replace="@NAME@" flags="g"/>
+                                            <replacestring from="A storage plugin" to="An example plugin"/>
+                                            <replaceregex pattern="&lt;!-- A complete server.*?&lt;/dependency&gt;\s*" replace="@DEPENDENCIES@" flags="s"/>
+                                            <replaceregex pattern="&lt;!-- Keeps the code in one format.*?&lt;/plugin&gt;\s*" replace="" flags="s"/>
+                                            <replacestring from="&lt;build&gt;" to="&lt;repositories&gt;&lt;repository&gt;&lt;id&gt;zookit&lt;/id&gt;&lt;url&gt;@DOLLAR@{project.baseUri}../../repository&lt;/url&gt;&lt;/repository&gt;&lt;/repositories&gt;${line.separator}    &lt;build&gt;"/>
+                                            <replacestring from="@DOLLAR@" to="$"/>
+                                        </tokenfilter>
+                                    </filterchain>
+                                </copy>
+                                <copy todir="${examples}/auth-jwt">
+                                    <fileset dir="${source}/plugins/auth-jwt" includes="README.md,src/**"/>
+                                </copy>
+                                <loadfile property="auth-jwt.dependencies" srcFile="${source}/plugins/auth-jwt/pom.xml">
+                                    <filterchain>
+                                        <expandproperties/>
+                                        <tokenfilter>
+                                            <filetokenizer/>
+                                            <replaceregex pattern=".*&lt;dependencies&gt;\s*(.*)&lt;/dependencies&gt;.*" replace="\1" flags="s"/>
+                                        </tokenfilter>
+                                    </filterchain>
+                                </loadfile>
+                                <copy file="${source}/assembly/repository/target/example-pom.xml" tofile="${examples}/auth-jwt/pom.xml">
+                                    <filterset>
+                                        <filter token="NAME" value="auth-jwt"/>
+                                        <filter token="DEPENDENCIES" value="${auth-jwt.dependencies}"/>
+                                    </filterset>
+                                </copy>
+                                <copy todir="${examples}/storage-encrypted">
+                                    <fileset dir="${source}/plugins/storage-encrypted" includes="README.md,src/**"/>
+                                </copy>
+                                <loadfile property="storage-encrypted.dependencies" srcFile="${source}/plugins/storage-encrypted/pom.xml">
+                                    <filterchain>
+                                        <expandproperties/>
+                                        <tokenfilter>
+                                            <filetokenizer/>
+                                            <replaceregex pattern=".*&lt;dependencies&gt;\s*(.*)&lt;/dependencies&gt;.*" replace="\1" flags="s"/>
+                                        </tokenfilter>
+                                    </filterchain>
+                                </loadfile>
+                                <copy file="${source}/assembly/repository/target/example-pom.xml" tofile="${examples}/storage-encrypted/pom.xml">
+                                    <filterset>
+                                        <filter token="NAME" value="storage-encrypted"/>
+                                        <filter token="DEPENDENCIES" value="${storage-encrypted.dependencies}"/>
+                                    </filterset>
+                                </copy>
+
                                 <property name="archive" location="${source}/assembly/target/zookit-${project.version}-repository"/>
                                 <delete file="${archive}.tar.gz"/>
                                 <delete file="${archive}.zip"/>
                                 <tar destfile="${archive}.tar.gz" compression="gzip" longfile="posix">
                                     <tarfileset dir="${repository.directory}" prefix="zookit-${project.version}/repository"/>
+                                    <tarfileset dir="${examples}" prefix="zookit-${project.version}/examples"/>
                                 </tar>
                                 <zip destfile="${archive}.zip" compress="false">
                                     <zipfileset dir="${repository.directory}" prefix="zookit-${project.version}/repository"/>
+                                    <zipfileset dir="${examples}" prefix="zookit-${project.version}/examples"/>
                                 </zip>
                             </target>
                         </configuration>

@@ -274,6 +274,16 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
+                <artifactId>zookit-storage-encrypted</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-auth-jwt</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
                 <artifactId>zookit-transport-selector</artifactId>
                 <version>${project.version}</version>
             </dependency>

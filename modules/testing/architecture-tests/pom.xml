@@ -279,6 +279,20 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-storage-encrypted</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-auth-jwt</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-transport-selector</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

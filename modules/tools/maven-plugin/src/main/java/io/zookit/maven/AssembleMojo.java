@@ -128,8 +128,9 @@ public final class AssembleMojo extends AbstractMojo {
             throws MojoFailureException, IOException {
         List<Path> directories = new ArrayList<>();
         try {
-            for (Entry entry : PluginList.read(Files.readAllLines(names))) {
-                Path own = directory.resolve(entry.line() + "/" + entry.artifact());
+            for (Entry entry :
+                    PluginList.read(Files.readAllLines(names), given(plugin).getVersion())) {
+                Path own = directory.resolve(entry.line() + "/" + entry.name());
                 copyPlugin(libraries, names, entry, own);
                 directories.add(own);
             }

@@ -46,7 +46,13 @@ record Libraries(RepositorySystem system, RepositorySystemSession session, List<
         for (ArtifactResult result : system.resolveDependencies(session, new DependencyRequest(wanted, null))
                 .getArtifactResults()) {
             Path file = result.getArtifact().getFile().toPath();
-            Files.copy(file, directory.resolve(file.getFileName()));
+            Path copy = directory.resolve(file.getFileName());
+            // Artifacts of different groups may have the same file name.
+            Files.copy(
+                    file,
+                    Files.exists(copy)
+                            ? directory.resolve(result.getArtifact().getGroupId() + "." + file.getFileName())
+                            : copy);
         }
     }
 }

@@ -2,20 +2,25 @@ package io.zookit.maven;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Parses the {@code group:artifact:version} lines of a plugin list. {@code zkAssemble.sh} reads the same file; it
- * handles all other lines and validates the list as a whole.
+ * Parses the lines of a plugin list that name Maven artifacts. {@code zkAssemble.sh} reads the same file; it handles all
+ * other lines and validates the list as a whole.
  */
 final class PluginList {
+    /** Zookit's plugins that are not in the standard distribution. */
+    static final Set<String> OPTIONAL = Set.of("auth-jwt", "storage-encrypted", "transport-selector");
+
     private PluginList() {}
 
     /**
-     * A third-party plugin.
+     * A plugin to resolve.
      *
      * @param line its line number in the list, starting at 1
+     * @param name the name of its directory
      */
-    record Entry(int line, String group, String artifact, String version) {
+    record Entry(int line, String name, String group, String artifact, String version) {
         @Override
         public String toString() {
             return group + ":" + artifact + ":" + version;
@@ -26,20 +31,23 @@ final class PluginList {
      * Parses a list.
      *
      * @param lines the lines of the file, including comments
+     * @param kitVersion the version of Zookit
      * @throws WrongListException if a line with a colon does not have three non-empty parts
      */
-    static List<Entry> read(List<String> lines) throws WrongListException {
+    static List<Entry> read(List<String> lines, String kitVersion) throws WrongListException {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String text = lines.get(i).replaceFirst("#.*", "").strip();
-            if (text.indexOf(':') >= 0) {
+            if (OPTIONAL.contains(text)) {
+                entries.add(new Entry(i + 1, text, "io.zookit", "zookit-" + text, kitVersion));
+            } else if (text.indexOf(':') >= 0) {
                 String[] parts = text.split(":", -1);
                 if (parts.length != 3 || List.of(parts).contains("")) {
                     throw new WrongListException(
                             i + 1,
                             text + " is not a plugin: use group:artifact:version, or the id of a bundled plugin");
                 }
-                entries.add(new Entry(i + 1, parts[0], parts[1], parts[2]));
+                entries.add(new Entry(i + 1, parts[1], parts[0], parts[1], parts[2]));
             }
         }
         return entries;

@@ -1,0 +1,5 @@
+/** Authentication with JSON Web Tokens. */
+@NullMarked
+package io.zookit.auth.jwt;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,176 @@
+package io.zookit.auth.jwt;
+
+import static io.zookit.auth.jwt.Tokens.EC_KEY;
+import static io.zookit.auth.jwt.Tokens.RSA_KEY;
+import static io.zookit.auth.jwt.Tokens.sign;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.nimbusds.jose.jwk.JWK;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.zookit.spi.SettingException;
+import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.auth.AuthUnavailableException;
+import io.zookit.tck.PluginUnderTest;
+import io.zookit.tck.TestClock;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests against an issuer on loopback that, like the Kubernetes API server, has its own CA and requires a bearer token. */
+class LocalIssuerTest {
+    private static final String PASSWORD = "password";
+
+    @TempDir
+    static Path directory;
+
+    private static SSLContext tls;
+
+    private final TestClock clock = new TestClock(Tokens.NOW);
+    private final AtomicInteger requests = new AtomicInteger();
+    private volatile String published = Tokens.jwks(RSA_KEY);
+    private HttpsServer issuer;
+    private Map<String, String> settings;
+    private JwtScheme scheme;
+
+    @BeforeAll
+    static void createCertificate() throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        command.addAll(List.of(
+                ("-genkeypair -keyalg EC -dname CN=issuer -ext san=ip:127.0.0.1 -keystore store -storepass " + PASSWORD)
+                        .split(" ")));
+        assertEquals(
+                0,
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor());
+        KeyStore store = KeyStore.getInstance(directory.resolve("store").toFile(), PASSWORD.toCharArray());
+        Files.write(
+                directory.resolve("ca"),
+                List.of(
+                        "-----BEGIN CERTIFICATE-----",
+                        Base64.getMimeEncoder()
+                                .encodeToString(store.getCertificate("mykey").getEncoded()),
+                        "-----END CERTIFICATE-----"));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, PASSWORD.toCharArray());
+        tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+    }
+
+    @BeforeEach
+    void startIssuer() throws IOException {
+        issuer = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        issuer.setHttpsConfigurator(new HttpsConfigurator(tls));
+        issuer.createContext("/jwks", exchange -> {
+            requests.incrementAndGet();
+            byte[] body = published.getBytes(UTF_8);
+            exchange.sendResponseHeaders(
+                    "Bearer own".equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 200 : 403,
+                    body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        issuer.start();
+        settings = Tokens.settings("https://127.0.0.1:" + issuer.getAddress().getPort() + "/jwks");
+        settings.put("refreshSeconds", "86400");
+        settings.put("caFile", directory.resolve("ca").toString());
+        settings.put(
+                "bearerFile",
+                Files.writeString(directory.resolve("bearer"), "own\n").toString());
+    }
+
+    @AfterEach
+    void stop() {
+        if (scheme != null) {
+            scheme.close();
+        }
+        issuer.stop(0);
+    }
+
+    private JwtScheme create() {
+        scheme = (JwtScheme) PluginUnderTest.create(new JwtSchemeProvider(), settings, clock);
+        return scheme;
+    }
+
+    private AuthStep.Identities login(JWK key) throws Exception {
+        return (AuthStep.Identities) scheme.begin(null).step(sign(key, Tokens.of("alice")));
+    }
+
+    @Test
+    void aTokenIsValidBetweenItsTimes() throws Exception {
+        create().start();
+        byte[] early = sign(RSA_KEY, Tokens.of("alice").notBeforeTime(Tokens.after(31)));
+        assertThrows(AuthUnavailableException.class, () -> scheme.begin(null).step(early));
+        AuthStep.Identities alice = login(RSA_KEY);
+        clock.forward(Duration.ofSeconds(629));
+        assertTrue(alice.lasts().getAsBoolean());
+        clock.forward(Duration.ofSeconds(1));
+        assertFalse(alice.lasts().getAsBoolean());
+    }
+
+    @Test
+    void aNewKeyIsFetchedAndAWithdrawnOneGrantsNothing() throws Exception {
+        create().start();
+        AuthStep.Identities old = login(RSA_KEY);
+        published = Tokens.jwks(EC_KEY);
+        assertEquals(List.of("alice"), login(EC_KEY).ids());
+        assertFalse(old.lasts().getAsBoolean());
+        assertEquals(List.of(), login(RSA_KEY).ids());
+        assertEquals(2, requests.get());
+    }
+
+    @Test
+    void duringAnOutageKnownKeysWorkAndOtherClientsRetry() throws Exception {
+        create().start();
+        published = "<html>";
+        for (int i = 0; i < 3; i++) {
+            assertThrows(AuthUnavailableException.class, () -> login(EC_KEY));
+        }
+        assertEquals(2, requests.get());
+        assertEquals(List.of("alice"), login(RSA_KEY).ids());
+        published = Tokens.jwks(RSA_KEY, EC_KEY);
+        clock.forward(Duration.ofSeconds(1));
+        assertEquals(List.of("alice"), login(EC_KEY).ids());
+    }
+
+    @Test
+    void anUntrustedIssuerSuppliesNoKeys() throws Exception {
+        settings.remove("caFile");
+        create().start();
+        assertThrows(AuthUnavailableException.class, () -> login(RSA_KEY));
+        assertEquals(0, requests.get());
+    }
+
+    @Test
+    void unsafeOrIncompleteSettingsStopTheStartup() {
+        settings.put("jwks", directory.resolve("missing").toString());
+        assertThrows(NoSuchFileException.class, create()::start);
+        for (String jwks : List.of("", "http://localhost.invalid/jwks", "http://localhost@issuer.invalid/")) {
+            settings.put("jwks", jwks);
+            assertThrows(SettingException.class, this::create);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Authenticated encryption for any storage. */
+@NullMarked
+package io.zookit.storage.encrypted;
+
+import org.jspecify.annotations.NullMarked;
