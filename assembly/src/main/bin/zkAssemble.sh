@@ -46,8 +46,8 @@ jdk_tools() {
   done
 }
 
-# Prints the JDK modules that the classes of a distribution use or that its module descriptors require, separated by commas. The jars are
-# analyzed as plain classes, because the libraries of several plugins, or even of one, need not form a valid module graph.
+# Prints the JDK modules of a distribution, separated by commas: those that its modules require at run time, and those that its other jars use.
+# Nothing is resolved, because the libraries of several plugins, or even of one, need not form a valid module graph.
 jdk_modules() (
   set -e
   mkdir "$1/classes"
@@ -57,8 +57,11 @@ jdk_modules() (
     [ -d "$directory" ] || (mkdir "$directory" && cd "./$directory" && "$tools/jar" -J-XX:TieredStopAtLevel=1 -xf "../$jar")
   done
   required="$(find . -name module-info.class -exec "$tools/javap" {} + | sed -n '/requires.* static /d; s/^ *requires.* \([^ ]*\);$/\1/p')"
-  find . -name module-info.class -delete
-  used="$("$tools/jdeps" --ignore-missing-deps --print-module-deps ./* | tail -n 1 | tr , '\n')"
+  for directory in ./*; do
+    [ -z "$(find "$directory" -name module-info.class)" ] || rm -rf "$directory"
+  done
+  used=java.base
+  [ -z "$(ls)" ] || used="$("$tools/jdeps" --ignore-missing-deps --print-module-deps ./* | tail -n 1 | tr , '\n')"
   cd ..
   rm -rf classes
   "$tools/java" --list-modules | sed 's/@.*//' | grep -Fx -e "$required" -e "$used" | paste -s -d , -
