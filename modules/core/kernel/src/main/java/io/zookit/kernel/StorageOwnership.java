@@ -75,8 +75,8 @@ public final class StorageOwnership {
 
     /** Durably records the selected storage as the owner. Call this while the storage is open. */
     public static void claim(Config config, Storage storage) throws IOException {
-        String name = Selection.storage(config);
         StorageOwnership before = read(config.dataDir(), config.dataLogDir());
+        String name = before.formatOf(Selection.storage(config), storage);
         if (isVolatile(name) || (isStandard(name) && !before.exists())) {
             return;
         }
@@ -98,6 +98,22 @@ public final class StorageOwnership {
             Files.move(unfinished, before.file, StandardCopyOption.ATOMIC_MOVE);
             Directories.force(config.dataDir());
         }
+    }
+
+    /** Returns the standard storage whose directory a plugin uses by delegating to it, or else the plugin's own name. */
+    private String formatOf(String name, Storage storage) throws IOException {
+        if (!isStandard(name) && storage.paths().isEmpty()) {
+            String location = String.valueOf(storage.location());
+            for (String standard : List.of("mapdb", "files")) {
+                for (Path path : paths(standard)) {
+                    if (location.contains(path.toString())
+                            || location.contains(path.toRealPath().toString())) {
+                        return standard;
+                    }
+                }
+            }
+        }
+        return name;
     }
 
     private Set<String> topLevelNames(List<Path> paths) {
