@@ -1,5 +1,6 @@
 package io.zookit.kernel;
 
+import io.zookit.model.SyncErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,6 +22,11 @@ final class Directories {
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel channel = FileChannel.open(directory)) {
                 channel.force(true);
+            } catch (IOException failure) {
+                // The storage warns about such a volume when it syncs its own directories.
+                if (!SyncErrors.isUnsupported(failure)) {
+                    throw failure;
+                }
             }
         }
     }

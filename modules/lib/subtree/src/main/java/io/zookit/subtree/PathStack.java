@@ -14,6 +14,9 @@ public final class PathStack {
     private final Deque<Difference> below = new ArrayDeque<>();
     private String top = "";
 
+    /** Creates an empty stack. */
+    public PathStack() {}
+
     public void push(String path) {
         int common = 0;
         while (common < top.length() && common < path.length() && top.charAt(common) == path.charAt(common)) {

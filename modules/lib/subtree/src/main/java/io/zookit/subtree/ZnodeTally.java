@@ -10,6 +10,9 @@ public final class ZnodeTally {
     private final List<String> examples = new ArrayList<>();
     private long count;
 
+    /** Creates an empty tally. */
+    public ZnodeTally() {}
+
     public void add(String example) {
         count++;
         if (examples.size() < EXAMPLES_MAX) {
