@@ -127,6 +127,11 @@ final class HistoryOptions {
         if (address.port() == 0) {
             throw new ToolException("Specify the running servers with --server HOST:PORT.", Main.EXIT_INVALID);
         }
+        return connectString(address);
+    }
+
+    /** Returns the address at which a tool on the same machine reaches a client port. */
+    static String connectString(Ensemble.ClientAddress address) {
         String host = address.host().matches("[0.:\\[\\]]+") ? "localhost" : address.host();
         return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + address.port();
     }

@@ -81,6 +81,12 @@ final class PurgeCommand extends DataCommand {
                 noSnapshot = SnapshotRequest.send(data.config().dataDir());
                 storage.purgeBeside(retained());
             }
+            if (reclaim && noSnapshot.isEmpty() && LogRollover.isNeeded(data)) {
+                // The old log file ends after the first snapshot, so only a second one covers all of it.
+                noSnapshot = LogRollover.complete(data.config(), tools.properties())
+                        .or(() -> SnapshotRequest.send(data.config().dataDir()));
+                storage.purgeBeside(retained());
+            }
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
                 // The file names of this storage do not show what is left.
