@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
@@ -30,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Causes each incident of {@code docs/runbook.md} in one ensemble, and resolves it with the commands of that page. */
+/**
+ * Causes each incident of {@code docs/runbook.md} in one ensemble, and resolves it with the commands of that page.
+ * ACLs protect every znode, including the root, and an application keeps writing.
+ */
 @Timeout(900)
 class RunbookIT {
     private static final Pattern PART =
@@ -48,8 +52,7 @@ class RunbookIT {
     private Ensemble layout;
     private String statusCommand;
 
-    /** A session that stays open while the incidents are resolved. */
-    private Client live;
+    private LiveApplication live;
 
     private boolean hasSuperuser;
     private String superDigest;
@@ -62,17 +65,27 @@ class RunbookIT {
         variables.put("RENEWED", keys.secret("renewed", keys.issue("server")).toString());
         startEnsemble();
 
+        try (Client client = LiveApplication.connect(layout.connectString())) {
+            client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
+        }
+        live = new LiveApplication(layout.connectString(), "/live");
+
         credentials();
-        live = Client.connect(layout.connectString());
-        live.zk().create("/live", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        live.assertUnharmed();
         leaderLost();
+        live.assertUnharmed();
         quorumLost();
         diskFull();
+        live.assertUnharmed();
         heapFull();
+        live.assertUnharmed();
         dataDeleted();
+        live.assertUnharmed();
         digestMismatch();
+        live.assertUnharmed();
         variables.put("TLS", keys.secret("expired", keys.issueExpired("server")).toString());
         certificateExpired();
+        live.assertUnharmed();
         majorityLost();
 
         blocks.values().removeIf(Deque::isEmpty);
@@ -91,9 +104,9 @@ class RunbookIT {
 
     private void majorityLost() throws Exception {
         long epoch;
-        try (Client client = Client.connect(layout.member(1).connectString())) {
+        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
             epoch = client.zk().setData("/kept", Client.bytes("last"), -1).getMzxid() >>> 32;
-            client.zk().create("/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            client.zk().create("/lock", null, Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
             kill(1);
         }
         run("true", 1);
@@ -103,8 +116,9 @@ class RunbookIT {
         run("zkServer.sh start $CONFIG", 1);
         run(next("Majority lost for good"), 1).expect(0, "forms its own quorum");
         shell("zkTool.sh force-quorum $CONFIG").expect(1, "Nothing was changed");
-        run(next("Majority lost for good"), 1).expect(0, "The old data is kept");
-        try (Client client = Client.connect(layout.member(1).connectString())) {
+        runOnVolume(next("Majority lost for good"), 1);
+        live.awaitExpiry();
+        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
             Stat stat = client.zk().setData("/kept", Client.bytes("forced"), -1);
             assertTrue(stat.getMzxid() >>> 32 > epoch + 1_000 && stat.getVersion() > 1_000_000, stat::toString);
             assertNull(client.zk().exists("/lock", false));
@@ -135,7 +149,10 @@ class RunbookIT {
 
     private void quorumLost() throws Exception {
         create("/kept", 1);
-        assertNotNull(live.zk().exists("/live", false));
+        // Only what the survivor has acknowledged is certain to remain.
+        live.stop();
+        live = new LiveApplication(layout.member(1).connectString(), "/on-survivor");
+        live.assertUnharmed();
         kill(2);
         kill(3);
         awaitStatus(2, "leaderless");
@@ -149,19 +166,64 @@ class RunbookIT {
             run(startEmpty, id);
         }
         awaitStatus(0, "HEALTHY");
-        try (Client client = Client.connect(layout.member(3).connectString())) {
+        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
             assertNotNull(client.zk().exists("/kept", false));
+            live.assertStored(client);
         }
+        // The client library ends its session by itself if an outage is long.
+        live.stop();
+        live = new LiveApplication(layout.connectString(), "/after-outage");
     }
 
     private void diskFull() throws Exception {
-        restart(3, "limits.freeSpaceFloorBytes=" + Long.MAX_VALUE / 4);
-        awaitStatus(1, "Server 3 has a full disk");
-        // The floor is above the size of any disk, which also prevents snapshots.
-        restart(3, "");
-        run(next("Disk full"), 3).expect(0, "left: snapshots");
+        String reclaim = next("Disk full");
+        if (SlowDisk.isAvailable()) {
+            fillVolumeWithLog(reclaim);
+        } else {
+            System.err.println(SlowDisk.MISSING);
+            run(reclaim, 3).expect(0, "left: snapshots");
+        }
         run(next("Disk full"), 3).expect(0, "is drained");
         run(next("Disk full"), 3).expect(0, "accepts clients again");
+    }
+
+    /** Lets the log fill a volume of 64 MB: first without automatic purging, and then with it. */
+    private void fillVolumeWithLog(String reclaim) throws Exception {
+        String restart = "zkServer.sh stop $CONFIG; VOLUME_BYTES=64000000 VOLUME_DIRECTORY=$DATA LD_PRELOAD="
+                + SlowDisk.compile(directory, "small-volume") + " zkServer.sh start $CONFIG";
+        String limits = "preAllocSize=1024\nlimits.freeSpaceFloorBytes=24000000";
+        configure(3, limits);
+        run(restart, 3);
+        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
+            for (int writes = 0; overwrite(client); writes++) {
+                assertTrue(writes < 128, "writes are rejected before the volume is full");
+            }
+            awaitStatus(1, "Server 3 has a full disk");
+            run(reclaim, 3).expect(0, "left: snapshots");
+            Waiting.until(() -> overwrite(client), () -> "writes resume");
+        }
+
+        configure(3, limits, "autopurge.purgeInterval=1");
+        run(restart, 3);
+        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
+            for (int writes = 0; writes < 200; writes++) {
+                Waiting.until(() -> overwrite(client), () -> "the server has reclaimed space");
+            }
+            client.zk().setData("/kept", null, -1);
+        }
+        restart(3, "");
+        awaitStatus(0, "HEALTHY");
+    }
+
+    /** Adds half a megabyte to the log. Returns false if the disk is full. */
+    private static boolean overwrite(Client client) throws Exception {
+        try {
+            client.zk().setData("/kept", new byte[500_000], -1);
+            return true;
+        } catch (KeeperException.APIErrorException | KeeperException.ConnectionLossException full) {
+            // A member with a full disk also closes the connection.
+            return false;
+        }
     }
 
     private void heapFull() throws Exception {
@@ -178,10 +240,11 @@ class RunbookIT {
     }
 
     private void dataDeleted() throws Exception {
-        try (Client client = Client.connect(layout.member(1).connectString())) {
-            client.zk().addAuthInfo("digest", Client.bytes("app:password"));
+        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
             assertNull(client.zk().exists("/big", false));
             run(next("Data deleted"), 1).expect(0, "delete");
+            shell("env -u ZK_AUTH zkTool.sh undelete $ZNODE --data $CONFIG --dry-run")
+                    .expect(1, "denied /big");
             assertNull(client.zk().exists("/big", false));
             run(next("Data deleted"), 1);
             assertEquals(12, client.zk().getChildren("/big", false).size());
@@ -190,7 +253,7 @@ class RunbookIT {
 
     /** Changes a znode in the log of a stopped member, and corrects the checksum. */
     private void digestMismatch() throws Exception {
-        try (Client client = Client.connect(layout.member(3).connectString())) {
+        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
             client.zk().setData("/kept", Client.bytes("original"), -1);
         }
         run("zkServer.sh stop $CONFIG", 3);
@@ -203,11 +266,11 @@ class RunbookIT {
             }
         }
         run("zkServer.sh start $CONFIG", 3);
-        Client.connect(layout.member(3).connectString()).close();
+        LiveApplication.connect(layout.member(3).connectString()).close();
         awaitStatus(1, "Server 3 has a digest mismatch");
         shell("zkTool.sh move-leader $SERVERS 3").expect(1, "digest mismatch");
-        run(next("Digest mismatch"), 3).expect(0, "The old data is kept");
-        try (Client client = Client.connect(layout.member(3).connectString())) {
+        runOnVolume(next("Digest mismatch"), 3);
+        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
             assertEquals("original", Client.text(client.zk().getData("/kept", false, null)));
         }
         awaitStatus(0, "HEALTHY");
@@ -287,9 +350,8 @@ class RunbookIT {
 
     /** Creates a znode with children of 100 kB each, through server 1. */
     private void create(String path, int children) throws Exception {
-        try (Client client = Client.connect(layout.member(1).connectString())) {
-            client.zk().create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            client.zk().addAuthInfo("digest", Client.bytes("app:password"));
+        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
+            client.zk().create(path, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             for (int i = 0; i < children; i++) {
                 client.zk().create(path + "/" + i, new byte[100_000], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             }
@@ -307,6 +369,16 @@ class RunbookIT {
         ToolRun result = shell(commands);
         assertEquals(0, result.exitCode(), () -> commands + "\n" + result.text());
         return result;
+    }
+
+    /** Runs commands that set data aside. They must not replace the data directory, which may be a mount point. */
+    private void runOnVolume(String commands, int id) throws Exception {
+        Path data = layout.member(id).data();
+        Object identity = Files.getAttribute(data, "fileKey");
+        run(commands, id).expect(0, "The old data is kept");
+        assertEquals(identity, Files.getAttribute(data, "fileKey"));
+        assertTrue(Distribution.list(data).stream()
+                .anyMatch(file -> file.toString().contains(".until-")));
     }
 
     private ToolRun shell(String commands) throws Exception {
@@ -347,7 +419,7 @@ class RunbookIT {
     @AfterEach
     void killServers() throws Exception {
         if (live != null) {
-            live.close();
+            live.stop();
         }
         for (int id : IDS) {
             if (Files.exists(pidFile(id))) {

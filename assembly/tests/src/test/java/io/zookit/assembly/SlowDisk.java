@@ -36,12 +36,7 @@ final class SlowDisk {
 
     /** Compiles the library in a directory, and preloads it into every process that the members start afterwards. */
     static SlowDisk install(Path directory, List<Member> members) throws Exception {
-        try (InputStream source = SlowDisk.class.getResourceAsStream("slow-disk.c")) {
-            Files.copy(source, directory.resolve("slow-disk.c"));
-        }
-        Path library = directory.resolve("slow-disk.so");
-        ToolRun.of(directory, Map.of(), List.of("cc", "-shared", "-fPIC", "-o", library.toString(), "slow-disk.c"))
-                .expect(0);
+        Path library = compile(directory, "slow-disk");
         SlowDisk disk = new SlowDisk(directory);
         for (Member member : members) {
             disk.setSyncMillis(member, NORMAL_MILLIS);
@@ -62,5 +57,16 @@ final class SlowDisk {
 
     private Path file(Member member) {
         return directory.resolve("sync-millis-" + member.id());
+    }
+
+    /** Compiles a C file of the test resources to a shared library in a directory. */
+    static Path compile(Path directory, String name) throws Exception {
+        try (InputStream source = SlowDisk.class.getResourceAsStream(name + ".c")) {
+            Files.copy(source, directory.resolve(name + ".c"));
+        }
+        Path library = directory.resolve(name + ".so");
+        ToolRun.of(directory, Map.of(), List.of("cc", "-shared", "-fPIC", "-o", library.toString(), name + ".c"))
+                .expect(0);
+        return library;
     }
 }

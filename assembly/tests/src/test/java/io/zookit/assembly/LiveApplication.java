@@ -1,0 +1,77 @@
+package io.zookit.assembly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+
+/** A client that keeps creating protected znodes at a low rate, and remembers those that were acknowledged. */
+final class LiveApplication {
+    private static final long INTERVAL_MILLIS = 100;
+
+    private final Client client;
+    private final String home;
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
+    LiveApplication(String servers, String home) throws Exception {
+        this.client = connect(servers);
+        this.home = home;
+        client.zk().create(home, null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        timer.scheduleWithFixedDelay(this::write, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Opens a session with the application's credentials. */
+    static Client connect(String servers) throws Exception {
+        Client client = Client.connect(servers, Ledger.SESSION_TIMEOUT_MILLIS);
+        client.zk().addAuthInfo("digest", Client.bytes("app:password"));
+        return client;
+    }
+
+    private void write() {
+        client.zk()
+                .create(
+                        home + "/",
+                        null,
+                        ZooDefs.Ids.CREATOR_ALL_ACL,
+                        CreateMode.PERSISTENT_SEQUENTIAL,
+                        (code, path, context, name) -> {
+                            if (code == 0) {
+                                acknowledged.add(name.substring(home.length() + 1));
+                            }
+                        },
+                        null);
+    }
+
+    /** Checks that the first session still writes, and that nothing is lost. */
+    void assertUnharmed() throws Exception {
+        int before = acknowledged.size();
+        Waiting.until(
+                () -> acknowledged.size() > before,
+                () -> "a write in the state " + client.zk().getState());
+        assertStored(client);
+    }
+
+    /** Checks that a reader sees every acknowledged znode. */
+    void assertStored(Client reader) throws Exception {
+        Set<String> missing = new TreeSet<>(acknowledged);
+        reader.zk().sync("/");
+        reader.zk().getChildren(home, false).forEach(missing::remove);
+        assertEquals(Set.of(), missing);
+    }
+
+    void awaitExpiry() throws Exception {
+        Waiting.until(() -> !client.zk().getState().isAlive(), () -> "the session has expired");
+    }
+
+    void stop() throws Exception {
+        timer.shutdownNow();
+        client.close();
+    }
+}
