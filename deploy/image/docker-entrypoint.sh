@@ -44,7 +44,8 @@ fi
 
 # A log that lies beside its snapshots, as of a server without dataLogDir, stays there.
 log_directory() {
-  if [ -n "$(folders_with_data "$ZOO_DATA_DIR" log)" ] && [ -z "$(folders_with_data "$ZOO_DATA_LOG_DIR" log)" ]; then
+  if [ -n "$(folders_with_data "$ZOO_DATA_DIR" log)$(recorded_paths "$ZOO_DATA_DIR" "$ZOO_DATA_DIR")" ] &&
+    [ -z "$(folders_with_data "$ZOO_DATA_LOG_DIR" log)$(recorded_paths "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR")" ]; then
     echo "$ZOO_DATA_DIR"
   else
     echo "$ZOO_DATA_LOG_DIR"

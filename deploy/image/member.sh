@@ -166,7 +166,7 @@ start() {
 }
 
 has_data() {
-  [ -n "$(folders_with_data "$data")$(folders_with_data "${ZOO_DATA_LOG_DIR:-$data}")" ]
+  [ -n "$(folders_with_data "$data")$(folders_with_data "${ZOO_DATA_LOG_DIR:-$data}")$(recorded_paths "$data" "$data")" ]
 }
 
 # With another directory than before, a member would begin without its data, and a server alone would serve an empty tree.

@@ -14,6 +14,28 @@ folders_of_storages() {
   done
 }
 
+# Prints the entries of the directory $2 that belong to other storage plugins, according to the file storage-owner in the data directory $1.
+recorded_paths() {
+  local name
+  [ -f "$1/storage-owner" ] || return 0
+  while IFS= read -r name; do
+    case "$name" in
+      "" | . | ..) ;;
+      *) [ ! -e "$2/$name" ] || echo "$2/$name" ;;
+    esac
+  done <<< "$(sed -n 's/^paths\.[^=]*=//p' "$1/storage-owner" | tr '/\r' '\n')"
+}
+
+# Prints the storage plugin that owns a data directory, if it has not declared its paths.
+owner_without_paths() {
+  local owner
+  [ -f "$1/storage-owner" ] || return 0
+  owner="$(sed -n 's/^owner=//p' "$1/storage-owner")"
+  if grep -qxF "paths.$owner=" "$1/storage-owner"; then
+    echo "$owner"
+  fi
+}
+
 # Whether a folder has files of a kind: log or snapshot.
 holds() {
   local file

@@ -67,6 +67,7 @@ fi
 # What stands in the way of new data: the folders with data, and Apache's also without.
 folders_of_data() {
   folders_with_data "$1"
+  recorded_paths "$data" "$1"
   if [ -d "$1/version-2" ] && ! holds "$1/version-2" log && ! holds "$1/version-2" snapshot; then
     echo "$1/version-2"
   fi
@@ -75,7 +76,7 @@ folders_of_data() {
 # Whether a server has locked a storage in this directory; one without a leader does not answer. Only Linux tells.
 is_locked() {
   local file inode
-  for file in "$1"/*/lock; do
+  for file in "$1"/*/lock "$1"/*+*/*/lock; do
     if [ -r /proc/locks ] && inode="$(stat -c %i "$file" 2> /dev/null)" && grep -q ":$inode " /proc/locks; then
       return 0
     fi
@@ -89,6 +90,10 @@ for directory in "$data" ${log:+"$log"}; do
     refuse "ZooKeeper data directory already exists at $directory (or use --force to force re-initialization)"
   fi
 done
+owner="$(owner_without_paths "$data")"
+if [ -n "$owner" ] && [[ "$(folders_with_data "$data")$(folders_with_data "${log:-$data}")" != */"$owner"-[0-9]* ]]; then
+  refuse "$data belongs to the storage $owner, whose files are unknown. Delete its data and $data/storage-owner first"
+fi
 if [ "$force" = yes ]; then
   if "$ZOOBINDIR/zkServer.sh" status "$ZOOCFG" > /dev/null 2>&1; then
     refuse "A server is running on the port of $ZOOCFG: stop it first"
@@ -112,6 +117,7 @@ for directory in "$data" ${log:+"$log"}; do
   fi
   rm -f "$directory/myid" && mkdir -p "$directory/version-2" && like_above "$directory/version-2" || exit 1
 done
+rm -f "$data/storage-owner" || exit 1
 if [ -n "$myid" ]; then
   echo "Using myid of $myid"
   echo "$myid" > "$data/myid" && like_above "$data/myid" || exit 1

@@ -86,6 +86,20 @@ class ImageEntryIT {
     }
 
     @Test
+    void theLogOfAnotherStorageStaysInTheDataDirectory() throws Exception {
+        Map<String, String> variables = official(Server.freePort());
+        Files.createDirectory(directory.resolve("data/encrypted+files"));
+        Files.writeString(
+                directory.resolve("data/storage-owner"),
+                "owner=encrypted+files\npaths.encrypted+files=encrypted+files\n");
+        try (Running script = enter("docker-entrypoint.sh", variables, "zkServer.sh", "print-cmd")) {
+            assertEquals(0, script.exitCode(), script::text);
+        }
+        assertTrue(Files.readAllLines(directory.resolve("conf/zoo.cfg"))
+                .contains("dataLogDir=" + directory.resolve("data")));
+    }
+
+    @Test
     void existingConfigurationOverridesEnvironmentVariables() throws Exception {
         int port = Server.freePort();
         Map<String, String> variables = official(Server.freePort());

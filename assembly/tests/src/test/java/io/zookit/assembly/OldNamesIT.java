@@ -135,6 +135,23 @@ class OldNamesIT {
     }
 
     @Test
+    void theDataOfOtherStoragesIsFoundThroughItsRecord() throws Exception {
+        Path configuration = Server.writeConfiguration(directory, Server.freePort());
+        Path stored = Files.createDirectories(directory.resolve("data/encrypted+mapdb/mapdb-1"));
+        Path copy = Files.createDirectories(directory.resolve("data/encrypted+mapdb-copy"));
+        Path record = Files.writeString(directory.resolve("data/storage-owner"), "owner=own\npaths.own=\n");
+        String refused = script(1, "zkServer-initialize.sh", "--force", "--configfile", configuration);
+        assertTrue(refused.contains("belongs to the storage own"), refused);
+
+        Files.writeString(record, "owner=encrypted+mapdb\npaths.encrypted+mapdb=absent/encrypted+mapdb\n");
+        refused = script(1, "zkServer-initialize.sh", "--configfile", configuration);
+        assertTrue(refused.contains("already exists"), refused);
+        script(0, "zkServer-initialize.sh", "--force", "--configfile", configuration);
+        assertFalse(Files.exists(stored) || Files.exists(record));
+        assertTrue(Files.exists(copy));
+    }
+
+    @Test
     void filesCreatedByRootBelongToTheServerUser() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs to be root");
         Path configuration = Server.writeConfiguration(directory, Server.freePort());
