@@ -26,12 +26,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns a signed token into the identities {@code user} and {@code @group}, which last until the token expires. */
-record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock) implements AuthScheme, Lifecycle {
-    private static final Logger LOG = LoggerFactory.getLogger(JwtScheme.class);
+record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenLog ignored)
+        implements AuthScheme, Lifecycle {
     private static final String GROUP = "@";
     private static final String SERVICE_ACCOUNTS = "system:serviceaccounts";
     private static final int TOKEN_BYTES_MAX = 64 << 10;
@@ -63,7 +61,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock) implements Au
             try {
                 return token.length > TOKEN_BYTES_MAX
                         ? new AuthStep.Denied("the token exceeds " + TOKEN_BYTES_MAX + " bytes")
-                        : verify(parse(token));
+                        : verify(parse(token), peer);
             } catch (ParseException malformed) {
                 return new AuthStep.Denied("the credentials are not a well-formed signed JWT");
             } catch (JOSEException unsupported) {
@@ -81,7 +79,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock) implements Au
         }
     }
 
-    private AuthStep verify(SignedJWT token) throws ParseException, JOSEException {
+    private AuthStep verify(SignedJWT token, PeerFacts peer) throws ParseException, JOSEException {
         // The claims are not trusted before the signature is verified, but they can already rule a token out.
         JWTClaimsSet claims = token.getJWTClaimsSet();
         if (!rules.issuer().equals(claims.getIssuer()) || !claims.getAudience().contains(rules.audience())) {
@@ -93,12 +91,13 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock) implements Au
         }
         long endMillis = claims.getExpirationTime().toInstant().toEpochMilli() + rules.skewMillis();
         if (clock.wallMillis() >= endMillis) {
+            ignored.expired(peer, claims.getExpirationTime().toInstant());
             return NO_IDENTITY;
         }
         String keyId = Objects.requireNonNullElse(token.getHeader().getKeyID(), "");
         Optional<JWK> key = keys.find(keyId);
         if (key.isEmpty()) {
-            LOG.debug("A token grants no identity, because the issuer does not publish its key");
+            ignored.unknownKey(peer, keyId);
             return NO_IDENTITY;
         }
         if (!isSigned(token, key.get())) {

@@ -6,6 +6,7 @@ import io.zookit.spi.Settings;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /** Provides the scheme {@code jwt}. */
 public final class JwtSchemeProvider implements AuthSchemeProvider {
@@ -45,7 +46,8 @@ public final class JwtSchemeProvider implements AuthSchemeProvider {
                         new JwksSource(required(settings, "jwks"), settings),
                         settings.number("refreshSeconds", 1, 86_400),
                         context),
-                context.clock());
+                context.clock(),
+                new IgnoredTokenLog(context.clock(), LoggerFactory.getLogger(JwtScheme.class)::info));
     }
 
     private static String required(Settings settings, String name) {

@@ -15,6 +15,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.auth.AuthUnavailableException;
+import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.tck.TestClock;
 import java.io.IOException;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests against an issuer on loopback that, like the Kubernetes API server, has its own CA and requires a bearer token. */
 class LocalIssuerTest {
     private static final String PASSWORD = "password";
+    private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 0);
+    private static final PeerFacts PEER = new PeerFacts(ADDRESS, ADDRESS, List.of());
 
     @TempDir
     static Path directory;
@@ -116,14 +119,14 @@ class LocalIssuerTest {
     }
 
     private AuthStep.Identities login(JWK key) throws Exception {
-        return (AuthStep.Identities) scheme.begin(null).step(sign(key, Tokens.of("alice")));
+        return (AuthStep.Identities) scheme.begin(PEER).step(sign(key, Tokens.of("alice")));
     }
 
     @Test
     void aTokenIsValidBetweenItsTimes() throws Exception {
         create().start();
         byte[] early = sign(RSA_KEY, Tokens.of("alice").notBeforeTime(Tokens.after(31)));
-        assertThrows(AuthUnavailableException.class, () -> scheme.begin(null).step(early));
+        assertThrows(AuthUnavailableException.class, () -> scheme.begin(PEER).step(early));
         AuthStep.Identities alice = login(RSA_KEY);
         clock.forward(Duration.ofSeconds(629));
         assertTrue(alice.lasts().getAsBoolean());
@@ -140,6 +143,20 @@ class LocalIssuerTest {
         assertFalse(old.lasts().getAsBoolean());
         assertEquals(List.of(), login(RSA_KEY).ids());
         assertEquals(2, requests.get());
+    }
+
+    @Test
+    void theLogExplainsATokenThatGrantsNothing() throws Exception {
+        create().start();
+        List<String> lines = new ArrayList<>();
+        scheme = new JwtScheme(scheme.rules(), scheme.keys(), clock, new IgnoredTokenLog(clock, lines::add));
+        login(EC_KEY);
+        login(EC_KEY);
+        clock.forward(Duration.ofHours(1));
+        login(RSA_KEY);
+        assertEquals(2, lines.size(), lines::toString);
+        assertTrue(lines.get(0).endsWith("does not publish its key \"ec\""), lines::toString);
+        assertTrue(lines.get(1).contains("it expired at "), lines::toString);
     }
 
     @Test
