@@ -21,6 +21,9 @@ final class MasterKey {
     private static final String HMAC = "HmacSHA256";
     private static final String FORM = "expected 32 bytes in Base64, as from \"openssl rand -base64 32\"";
 
+    /** A UTF-8 byte order mark, or a comment in any encoding. */
+    private static final String IGNORED = "(?s)^\\xEF\\xBB\\xBF|#.*";
+
     private final SecretKey secret;
     private final long id;
 
@@ -42,7 +45,7 @@ final class MasterKey {
         }
         List<MasterKey> keys = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            String text = lines.get(i).replaceFirst("#.*", "").strip();
+            String text = lines.get(i).replaceAll(IGNORED, "").strip();
             if (text.matches("[A-Za-z0-9+/]{43}=?")) {
                 keys.add(new MasterKey(Base64.getDecoder().decode(text)));
             } else if (!text.isEmpty()) {

@@ -104,6 +104,14 @@ class EncryptionCodecTest extends StorageCodecContract {
         }
     }
 
+    @Test
+    void aKeyFileMayBeSavedByAnEditor() throws IOException {
+        Path file = Path.of(KeyFile.write(directory, 1).get("keyFile"));
+        String ids = MasterKey.read(file).toString();
+        Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n") + "# \u00C5rhus\r\n");
+        assertEquals(ids, MasterKey.read(file).toString());
+    }
+
     /** The storage's own checksums are valid for all these snapshots. */
     @ParameterizedTest
     @ValueSource(strings = {"/0", "/1", "/3", "another zxid", "plaintext"})
