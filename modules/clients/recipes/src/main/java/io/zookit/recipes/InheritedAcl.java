@@ -44,6 +44,9 @@ final class InheritedAcl {
         if (acl == null && use == Use.MARKER) {
             return Acl.READ_UNSAFE;
         }
+        if (acl == null && isOpenEnough(visible, use)) {
+            acl = visible.stream().filter(entry -> !isHidden(entry)).toList();
+        }
         if (acl == null) {
             throw new IllegalStateException("The ACL of " + parent + " cannot be copied, because the server hides"
                     + " its digests from clients without ADMIN permission. Pass an ACL to the recipe.");
@@ -82,6 +85,12 @@ final class InheritedAcl {
         return users.stream()
                 .map(entry -> isHidden(entry) ? new Acl(entry.permissions(), new Id("auth", "")) : entry)
                 .toList();
+    }
+
+    /** Returns whether everyone has the permissions that the recipe needs, so that omitting a user locks nobody out. */
+    private static boolean isOpenEnough(List<Acl> acl, Use use) {
+        return acl.stream()
+                .anyMatch(entry -> entry.id().equals(Id.ANYONE) && grants(entry, use.held | Permissions.READ));
     }
 
     private static boolean isHidden(Acl entry) {

@@ -122,6 +122,21 @@ class AclTest {
     }
 
     @Test
+    void aParentWhereAnyoneMayCreateNeedsNoDigests() throws Exception {
+        createParent(grant("admin", Permissions.ALL), new Acl(Permissions.READ | Permissions.CREATE, Id.ANYONE));
+        Lock.exclusive(app, "/app/lock").close();
+        assertTrue(Lock.exclusive(other, "/app/lock", Duration.ofMinutes(1)).isPresent());
+        assertEquals(1, Numbers.next(app, "/app/numbers"));
+    }
+
+    @Test
+    void theMembersOfAPublicGroupNeedNoDigests() throws Exception {
+        createParent(grant("app", WITHOUT_ADMIN), grant("other", WITHOUT_ADMIN), Acl.READ_UNSAFE.get(0));
+        Group.join(app, "/app", "a", "text");
+        assertEquals(Acl.READ_UNSAFE, Client.await(other.accessList("/app/a")).entries());
+    }
+
+    @Test
     void aConsumerNeedsOnlyReadAndDeleteOnTheQueue() throws Exception {
         createParent(grant("app", Permissions.ALL), grant("other", Permissions.READ | Permissions.DELETE));
         new WorkQueue(app, "/app").put(null);
