@@ -168,7 +168,7 @@ public final class DecodeStage {
                             + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
             return refuse(connection, "a multiRead of " + length + " bytes");
         }
-        return paused.largeReads().reserve(connection, length);
+        return paused.largeReads().reserve(connection, length, bytes.remaining() - LENGTH_BYTES);
     }
 
     private @Nullable Operation<?> operation(ClientConnection connection, int code, int length) {

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Admits extended multiRead requests that exceed {@code jute.maxbuffer}. A transport buffers a request until it is
  * complete, and its own budget assumes that limit. A larger request therefore reserves its length here, in order of
- * arrival, before its body is read. A client that never completes its request delays only other large reads, until its
- * session expires. Thread-safe.
+ * arrival, before its body is read. A client that stalls in its request while others wait is reported, so that it can be
+ * disconnected. Thread-safe.
  */
 final class LargeReadAdmission {
     /** Requests may take this fraction of the size of the largest response. */
@@ -21,8 +21,21 @@ final class LargeReadAdmission {
     /** The budget for each read of a request. Decoded reads can then take about twice the budget, however short they are. */
     private static final int BYTES_PER_READ = 96;
 
+    /** A client that sends less than this has made no progress. */
+    private static final int PROGRESS_BYTES = 64 << 10;
+
+    private static final class Reservation {
+        final int length;
+        int receivedBytes;
+        int idleChecks;
+
+        Reservation(int length) {
+            this.length = length;
+        }
+    }
+
     private final MemoryAccount memory;
-    private final Map<ClientConnection, Integer> receiving = new LinkedHashMap<>();
+    private final Map<ClientConnection, Reservation> receiving = new LinkedHashMap<>();
     private final Map<ClientConnection, Integer> waiting = new LinkedHashMap<>();
     private final AtomicInteger budgetBytes = new AtomicInteger();
     private volatile boolean inUse;
@@ -38,7 +51,8 @@ final class LargeReadAdmission {
 
     /** Returns the maximum length of a connection's next request. A reservation stays valid if memory shrinks. */
     synchronized int bytesMax(ClientConnection connection) {
-        return Math.max(budgetBytes.get(), receiving.getOrDefault(connection, 0));
+        Reservation own = receiving.get(connection);
+        return Math.max(budgetBytes.get(), own == null ? 0 : own.length);
     }
 
     /** Returns the maximum number of reads in one request. */
@@ -47,10 +61,14 @@ final class LargeReadAdmission {
     }
 
     /** Returns whether a request may be received. If not, pauses its connection until {@link #admitWaiting} returns it. */
-    synchronized boolean reserve(ClientConnection connection, int length) {
+    synchronized boolean reserve(ClientConnection connection, int length, int receivedBytes) {
         inUse = true;
         if (receiving.containsKey(connection) || (waiting.isEmpty() && fits(length))) {
-            receiving.put(connection, length);
+            Reservation own = receiving.computeIfAbsent(connection, unused -> new Reservation(length));
+            if (receivedBytes >= length || receivedBytes - own.receivedBytes >= PROGRESS_BYTES) {
+                own.receivedBytes = receivedBytes;
+                own.idleChecks = 0;
+            }
             return true;
         }
         connection.paused(true);
@@ -60,12 +78,38 @@ final class LargeReadAdmission {
 
     private boolean fits(int length) {
         return receiving.isEmpty()
-                || receiving.values().stream().mapToLong(Integer::longValue).sum() + length <= budgetBytes.get();
+                || receiving.values().stream().mapToLong(each -> each.length).sum() + length <= budgetBytes.get();
     }
 
     /** Releases the reservation of a request that has been decoded, and is now charged like any other. */
     synchronized void release(ClientConnection connection) {
         receiving.remove(connection);
+    }
+
+    /** Returns the connections that wait for a reservation. */
+    List<ClientConnection> waiting() {
+        if (!inUse) {
+            return List.of();
+        }
+        synchronized (this) {
+            return List.copyOf(waiting.keySet());
+        }
+    }
+
+    /** Returns the connections that have kept others waiting, without progress, for the given number of calls. */
+    synchronized List<ClientConnection> stalled(int checks) {
+        List<ClientConnection> stalled = new ArrayList<>();
+        receiving.forEach((connection, reservation) -> {
+            // The server does not read from a client with much unread output, which has a timeout of its own.
+            if (waiting.isEmpty()
+                    || connection.isReadingPaused()
+                    || connection.transport().pendingBytes() > 0) {
+                reservation.idleChecks = 0;
+            } else if (++reservation.idleChecks == checks) {
+                stalled.add(connection);
+            }
+        });
+        return stalled;
     }
 
     /** Returns the paused connections whose requests fit now. Call on the state thread, in each cycle. */
@@ -82,7 +126,7 @@ final class LargeReadAdmission {
             if (!fits(next.getValue())) {
                 break;
             }
-            receiving.put(next.getKey(), next.getValue());
+            receiving.put(next.getKey(), new Reservation(next.getValue()));
             admitted.add(next.getKey());
         }
         admitted.forEach(waiting::remove);

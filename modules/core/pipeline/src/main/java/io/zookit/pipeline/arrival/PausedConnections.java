@@ -4,6 +4,7 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.ConnectionMemory;
 import io.zookit.pipeline.limits.MemoryAccount;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -95,11 +96,20 @@ public final class PausedConnections {
 
     /** Returns whether any connection waits for memory. */
     public boolean anyWaitsForMemory() {
-        return !withoutMemory.isEmpty();
+        return !withoutMemory.isEmpty() || !largeReads.waiting().isEmpty();
     }
 
     /** Calls a consumer for each connection that waits for memory. */
     public void forEachWaitingForMemory(Consumer<ClientConnection> consumer) {
         withoutMemory.forEach(waiter -> consumer.accept(waiter.connection()));
+        largeReads.waiting().forEach(consumer);
+    }
+
+    /**
+     * Returns the connections that have stalled in a large read for the given number of calls, while others waited for
+     * their memory. Counting calls keeps a pause of the server from being mistaken for an idle client.
+     */
+    public List<ClientConnection> stalledInLargeRead(int checks) {
+        return largeReads.stalled(checks);
     }
 }
