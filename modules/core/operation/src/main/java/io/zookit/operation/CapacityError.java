@@ -4,7 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.tree.Outcome;
 
 /**
- * The error code of a write that is refused because of the data limit or low disk space.
+ * The error code of a write that is refused because of the data limit, low disk space or a full queue at the leader.
  *
  * <p>Every client library knows API_ERROR, and none retries it or treats it as a connection problem. Curator treats
  * OPERATION_TIMEOUT in a background operation as a lost connection and abandons its session, and QUOTA_EXCEEDED and

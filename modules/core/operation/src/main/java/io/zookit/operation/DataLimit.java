@@ -74,6 +74,11 @@ public final class DataLimit {
         budgets = all.stream().distinct().toArray(Budget[]::new);
     }
 
+    /** Returns the code with which a write fails above the limit. */
+    public ErrorCode error() {
+        return error;
+    }
+
     /** Sets the code with which a write fails above the limit. */
     public void error(ErrorCode code) {
         error = code;

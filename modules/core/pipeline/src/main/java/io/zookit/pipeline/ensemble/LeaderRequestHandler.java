@@ -165,7 +165,7 @@ public final class LeaderRequestHandler {
         boolean hasMoved = session != null && isElsewhere(session, learner);
         propose.propose(
                 propose.nextHeader(sessionId, cxid),
-                TxnFactory.rejected(hasMoved ? ErrorCode.SESSION_MOVED : ErrorCode.THROTTLED_OP));
+                TxnFactory.rejected(hasMoved ? ErrorCode.SESSION_MOVED : txnFactory.capacityError()));
     }
 
     /** Sends the revalidation responses that are due, and processes as many queued requests as learners get credits. */

@@ -211,10 +211,14 @@ public final class MemoryAccount {
         forwardedBytes += bytes;
     }
 
-    /** Returns whether the leader can queue a learner's request. Such requests may take half of the free memory. */
-    public boolean admitsForwarded(long bytes) {
+    /**
+     * Returns whether the leader can queue a learner's request. Such requests may take half of the free memory.
+     *
+     * @param pipelined whether its session has a large request in the queue; a reserve is left for the other sessions
+     */
+    public boolean admitsForwarded(long bytes, boolean pipelined) {
         divide();
-        return forwardedBytes + bytes <= freeBytes;
+        return forwardedBytes + bytes <= (pipelined ? freeBytes / 4 * 3 : freeBytes);
     }
 
     // ---- proposals

@@ -93,6 +93,11 @@ public final class TxnFactory {
                 dataLimit.admit(state.pending(), header, txn, state.sessions().size()));
     }
 
+    /** Returns the code for a write that the server has no room for. */
+    public ErrorCode capacityError() {
+        return dataLimit.error();
+    }
+
     /** Returns the transaction for a write that fails with the given error. */
     public static Txn rejected(ErrorCode reason) {
         return new Txn.Rejected(reason.code());

@@ -55,9 +55,18 @@ class LearnerRequestQueueTest {
 
         assertEquals(IntStream.rangeClosed(0, LARGE_WRITES).boxed().toList(), cxids);
         assertEquals(Txn.Create.class, transactions.get(0).getClass());
-        assertEquals(new Txn.Rejected(ErrorCode.THROTTLED_OP.code()), transactions.get(LARGE_WRITES - 1));
+        assertEquals(new Txn.Rejected(ErrorCode.API_ERROR.code()), transactions.get(LARGE_WRITES - 1));
         assertEquals(Txn.Create.class, transactions.get(LARGE_WRITES).getClass(), "a small write");
         assertEquals(0, fixture.memory.clientBytes());
+    }
+
+    @Test
+    void anotherSessionsWriteStillFitsAndCountsAsItsHeapRegion() {
+        long before = fixture.memory.clientBytes();
+        byte[] body = PipelineFixture.create("/other", false, 530_000);
+        fixture.leader.requested(LEARNER, new ForwardedRequest(SESSION + 1, 1, OpCode.CREATE.code(), body, List.of()));
+
+        assertEquals(1 << 20, fixture.memory.clientBytes() - before);
     }
 
     @Test
