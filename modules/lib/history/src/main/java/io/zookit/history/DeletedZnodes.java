@@ -101,7 +101,9 @@ final class DeletedZnodes {
         boolean selected = ofAllSessions
                 ? change.type() == OpCode.DELETE && !Scope.isBelow(top, znode.path())
                 : change.header().sessionId() == deletion.sessionId();
-        if (isParent || selected) {
+        // No client has seen a znode that one multi created and deleted, such as the child that raises a counter.
+        boolean temporary = znode.stat().czxid() == change.header().zxid();
+        if (isParent || (selected && !temporary)) {
             PastZnode first = deleted.putIfAbsent(znode.path(), znode);
             if (first == null) {
                 budget.add(znode.heapBytes());

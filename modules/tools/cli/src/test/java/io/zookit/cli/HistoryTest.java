@@ -514,6 +514,19 @@ final class HistoryTest {
     }
 
     @Test
+    void theTemporaryChildOfAnEarlierRestoreIsNotRestored() {
+        log.create("/app", "");
+        log.create("/app/job", "job");
+        long first = log.delete("/app/job");
+        log.write(new Txn.Multi(List.of(
+                log.creation(OpCode.CREATE, "/app/temporary", "", false),
+                new Txn.Delete(OpCode.DELETE, "/app/temporary"))));
+        assertEquals(
+                Map.of("/app/job", "job"),
+                data(log.history().deletedSince("/app", Moment.ofZxid(first)).subtree()));
+    }
+
+    @Test
     void aDeletionThatBeganBeforeTheHistoryIsReported() throws IOException {
         for (String path : List.of("/app", "/app/a", "/app/b")) {
             log.create(path, path);
