@@ -9,17 +9,20 @@ import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the plans of a batch. Each znode has its own transaction, which fails if another client has written the
- * znode since the comparison. A failure therefore affects only that znode.
+ * znode since the comparison. A failure therefore affects only that znode. New znodes first try to share a
+ * transaction, which is faster.
  */
 final class ConditionalWrites {
     /** Above this size, the data has a request of its own, because anything more could exceed {@code jute.maxbuffer}. */
@@ -27,6 +30,9 @@ final class ConditionalWrites {
 
     /** A transaction names its path up to four times. */
     private static final int PATH_COPIES = 4;
+
+    /** The limit for the znodes that share a transaction, which is far below the default {@code jute.maxbuffer}. */
+    private static final int GROUP_BYTES_MAX = 64 * 1024;
 
     private final ZnodeSession session;
     private final ServerFeatures features;
@@ -58,7 +64,7 @@ final class ConditionalWrites {
     }
 
     private void writeData(List<ZnodePlan> plans) {
-        List<ZnodePlan> pending = plans;
+        List<ZnodePlan> pending = createInGroups(plans);
         // In each pass but the last, at least one znode gives up its version.
         while (!pending.isEmpty()) {
             Map<String, ZnodePlan> again = new LinkedHashMap<>();
@@ -85,6 +91,37 @@ final class ConditionalWrites {
                         report.withoutData.add(plan.path());
                     }
                 });
+    }
+
+    /** Creates small znodes in multis, and returns the plans that remain, in order. A failed multi changes nothing. */
+    private List<ZnodePlan> createInGroups(List<ZnodePlan> plans) {
+        List<List<ZnodePlan>> groups = new ArrayList<>();
+        long room = 0;
+        for (ZnodePlan plan : plans) {
+            long bytes = requestBytes(plan);
+            if (plan.action != Action.CREATE || bytes > GROUP_BYTES_MAX) {
+                continue;
+            }
+            if (bytes > room) {
+                groups.add(new ArrayList<>());
+                room = GROUP_BYTES_MAX;
+            }
+            groups.get(groups.size() - 1).add(plan);
+            room -= bytes;
+        }
+        Iterator<ErrorCode> results = session.execute(groups.stream()
+                        .map(group -> group.stream()
+                                .flatMap(plan -> transaction(plan).stream())
+                                .toList())
+                        .toList())
+                .iterator();
+        Set<ZnodePlan> created = new HashSet<>();
+        for (List<ZnodePlan> group : groups) {
+            if (results.next() == ErrorCode.OK) {
+                created.addAll(group);
+            }
+        }
+        return ZnodePlan.select(plans, plan -> !created.contains(plan));
     }
 
     /** Checks that deleted znodes are gone. {@code NO_NODE} may also come from a new leader that lacks the creation check. */
@@ -158,8 +195,11 @@ final class ConditionalWrites {
     }
 
     private static boolean isLarge(ZnodePlan plan) {
-        return plan.saved.size() + (long) PATH_COPIES * plan.path().getBytes(StandardCharsets.UTF_8).length
-                > LARGE_BYTES;
+        return requestBytes(plan) > LARGE_BYTES;
+    }
+
+    private static long requestBytes(ZnodePlan plan) {
+        return plan.saved.size() + (long) PATH_COPIES * plan.path().getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Returns whether the data follows in a second transaction. A read-only znode must be created with its data. */

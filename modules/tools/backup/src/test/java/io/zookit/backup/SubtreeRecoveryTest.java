@@ -164,6 +164,26 @@ class SubtreeRecoveryTest {
     }
 
     @Test
+    void newZnodesShareATransactionButNotAConflict() {
+        create("new", "/taken");
+        Report report = new Report();
+        SubtreeWriter writer = new SubtreeWriter(
+                session, new WriteOptions(WriteOptions.Mode.OVERWRITE, true, 0, false), Baseline.whenRead(), report);
+        writer.create(old("/taken"));
+        writer.create(old("/a"));
+        for (int i = 0; i < 1_000; i++) {
+            writer.create(old("/a/" + i));
+        }
+        writer.flush();
+        assertEquals(1, report.count(Action.CONFLICT));
+        assertArrayEquals(bytes("new"), znodes.get("/taken").bytes());
+        assertEquals(1_000, znodes.children("/a").size());
+        Stat last = znodes.get("/a/999").stat();
+        assertEquals(5, last.version());
+        assertEquals(last.czxid(), znodes.get("/a/998").stat().czxid());
+    }
+
+    @Test
     void dataAtTheRequestLimitIsCreatedAndReplaced() {
         byte[] data = new byte[0xfffff - 22];
         create("bad", "/b");
