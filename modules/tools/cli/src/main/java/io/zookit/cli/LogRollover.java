@@ -4,14 +4,13 @@ import io.zookit.backup.BackupException;
 import io.zookit.backup.Connection;
 import io.zookit.backup.RestoreTarget;
 import io.zookit.config.Config;
-import io.zookit.config.Ensemble;
+import io.zookit.kernel.StoredData;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Write;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Makes a running server begin a new log file after a snapshot. The server does so only with the second write that
@@ -22,30 +21,32 @@ final class LogRollover {
 
     private LogRollover() {}
 
-    /** Returns whether one log file can fill the disk, and the server's client port is known. */
-    static boolean isNeeded(DataLocation data) {
-        return data.storage().equals("files") && address(data.config()).port() != 0;
+    /** Returns the newest log file if it is in ZooKeeper's format, in which one file can fill the disk. */
+    static Optional<Path> currentFile(DataLocation data) {
+        return data.files().stream()
+                .filter(file -> file.resolveSibling("").endsWith("version-2")
+                        && file.getFileName().toString().startsWith("log."))
+                .max(Comparator.comparingLong(StoredData::zxidOf));
     }
 
-    private static Ensemble.ClientAddress address(Config config) {
-        return config.clientAddress(config.serverId().orElse(0));
+    /** Returns the address of the plaintext client port, if the configuration has one. */
+    static Optional<String> plaintextAddress(Config config) {
+        return Optional.of(config.clientAddress(config.serverId().orElse(0)))
+                .filter(address -> address.port() != 0)
+                .map(HistoryOptions::connectString);
     }
 
     /** Sends deletes that the server logs and rejects. Returns the reason for a failure, or empty on success. */
-    static Optional<String> complete(Config config, Map<String, String> properties) {
-        String server = HistoryOptions.connectString(address(config));
-        List<Connection.Credentials> credentials = Stream.ofNullable(properties.get(ServerOptions.ENVIRONMENT))
-                .map(Connection.Credentials::parse)
-                .toList();
+    static Optional<String> complete(Connection connection) {
         try {
-            return RestoreTarget.run(new Connection(server, credentials), "Repeat the command", session -> {
+            return RestoreTarget.run(connection, "", session -> {
                 for (int i = 0; i < WRITES; i++) {
                     session.execute(new Write.Delete(ZnodePath.ZOOKEEPER, Write.WRONG_VERSION));
                 }
                 return Optional.empty();
             });
         } catch (BackupException | IOException failure) {
-            return Optional.of("cannot begin a new log file: " + failure.getMessage());
+            return Optional.of(String.valueOf(failure.getMessage()).strip());
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.zookit.cli;
 
+import io.zookit.backup.Connection;
 import io.zookit.kernel.StoredData;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.DateFormat;
 import java.util.LinkedHashMap;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 final class PurgeCommand extends DataCommand {
     private static final int RETAINED_MIN = 3;
+    private static final String NO_SNAPSHOT = "No snapshot was taken, so the log after the newest snapshot remains: ";
 
     @Option(
             names = "-n",
@@ -48,6 +52,16 @@ final class PurgeCommand extends DataCommand {
             description = "Free all possible space: have the running server take a snapshot, and delete everything"
                     + " before it, including the history. Cannot be combined with -n.")
     private boolean reclaim;
+
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT",
+            description = "Where --reclaim connects to make the files storage begin a new log file (default: the"
+                    + " plaintext client port in the zoo.cfg).")
+    private @Nullable String server;
+
+    @Mixin
+    private ServerOptions credentials = new ServerOptions();
 
     @Spec
     private @Nullable CommandSpec command;
@@ -71,21 +85,14 @@ final class PurgeCommand extends DataCommand {
         if (before.isEmpty() && !data.hasFolder()) {
             return null;
         }
-        Optional<String> noSnapshot = Optional.empty();
+        Optional<String> incomplete = Optional.empty();
         try (Storage storage = data.load(tools)) {
             if (!storage.purgeBeside(retained())) {
                 return null;
             }
             if (reclaim) {
                 // The first purge has made room for the snapshot.
-                noSnapshot = SnapshotRequest.send(data.config().dataDir());
-                storage.purgeBeside(retained());
-            }
-            if (reclaim && noSnapshot.isEmpty() && LogRollover.isNeeded(data)) {
-                // The old log file ends after the first snapshot, so only a second one covers all of it.
-                noSnapshot = LogRollover.complete(data.config(), tools.properties())
-                        .or(() -> SnapshotRequest.send(data.config().dataDir()));
-                storage.purgeBeside(retained());
+                incomplete = reclaim(data, storage, tools);
             }
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
@@ -97,7 +104,7 @@ final class PurgeCommand extends DataCommand {
                                 .map(StorageArchive.Segment::firstZxid)
                                 .toList(),
                         out);
-                return exitCode(noSnapshot, out);
+                return exitCode(incomplete, out);
             }
         }
         List<Path> after = data.files();
@@ -105,17 +112,48 @@ final class PurgeCommand extends DataCommand {
         before.keySet().removeAll(Set.copyOf(after));
         before.forEach((file, changed) -> out.println("Removing file: " + time.format(changed) + "\t" + file));
         printLeft(zxids(after, "snapshot."), zxids(after, "log."), out);
-        return exitCode(noSnapshot, out);
+        return exitCode(incomplete, out);
+    }
+
+    /** Returns a message if the log could not be deleted. */
+    private Optional<String> reclaim(DataLocation data, Storage storage, Main tools) {
+        Optional<Path> current = LogRollover.currentFile(data);
+        Optional<String> failure = snapshotAndPurge(data, storage);
+        if (failure.isPresent() || current.filter(Files::exists).isEmpty()) {
+            return failure;
+        }
+        String cause = connection(data, tools)
+                .map(connection -> LogRollover.complete(connection).orElse("The writes did not reach this server."))
+                .orElse("No plaintext client port is known.");
+        // The old log file ends after the first snapshot, so only a second one covers all of it.
+        return snapshotAndPurge(data, storage).or(() -> current.filter(Files::exists)
+                .map(file -> "The log file " + file + " (" + file.toFile().length()
+                        + " bytes) remains, because only writes make the server begin a new one. " + cause
+                        + " Repeat the command with --server HOST:PORT."));
+    }
+
+    private Optional<String> snapshotAndPurge(DataLocation data, Storage storage) {
+        Optional<String> failure = SnapshotRequest.send(data.config().dataDir());
+        storage.purgeBeside(retained());
+        return failure.map(reason -> NO_SNAPSHOT + reason);
+    }
+
+    private Optional<Connection> connection(DataLocation data, Main tools) {
+        return Optional.ofNullable(server)
+                .or(() -> LogRollover.plaintextAddress(data.config()))
+                .map(address -> credentials.connection(
+                        address, tools.properties(), Console.require(command).commandLine()))
+                // The user's TLS settings do not apply to the plaintext port.
+                .map(given -> server != null ? given : new Connection(given.servers(), given.credentials()));
     }
 
     private int retained() {
         return reclaim ? 1 : count;
     }
 
-    private static int exitCode(Optional<String> noSnapshot, PrintWriter out) {
-        noSnapshot.ifPresent(reason ->
-                out.println("No snapshot was taken, so the log after the newest snapshot remains: " + reason));
-        return noSnapshot.isPresent() ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
+    private static int exitCode(Optional<String> incomplete, PrintWriter out) {
+        incomplete.ifPresent(out::println);
+        return incomplete.isPresent() ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
     }
 
     /** Returns the zxids in the file names, newest first. */
@@ -139,7 +177,9 @@ final class PurgeCommand extends DataCommand {
         }
         printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()), out);
         return exitCode(
-                reclaim ? Optional.of("this storage plugin cannot be purged while its server runs") : Optional.empty(),
+                reclaim
+                        ? Optional.of(NO_SNAPSHOT + "this storage plugin cannot be purged while its server runs")
+                        : Optional.empty(),
                 out);
     }
 
