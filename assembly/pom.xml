@@ -35,7 +35,7 @@
             <artifactId>zookit-launchers</artifactId>
             <version>${project.version}</version>
         </dependency>
-        <!-- For client applications: see docs/java-client.md. -->
+        <!-- For client applications: see docs/develop/java-client.md. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-recipes</artifactId>

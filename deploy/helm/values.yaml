@@ -29,7 +29,7 @@ resources:
     memory: 1Gi
 
 tls:
-  # Secrets with tls.crt, tls.key and ca.crt, as cert-manager and kubectl write them. docs/kubernetes.md says for which names.
+  # Secrets with tls.crt, tls.key and ca.crt, as cert-manager and kubectl write them. docs/operate/kubernetes.md says for which names.
   clients:
     secret: ""
     port: 2281

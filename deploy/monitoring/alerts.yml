@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; see docs/monitoring.md. Each ensemble needs its own scrape job, because the rules group by the label "job". Start
+# Alert rules for Prometheus; see docs/operate/monitoring.md. Each ensemble needs its own scrape job, because the rules group by the label "job". Start
 # the job name with "zookeeper", as in "zookeeper-orders". Targets of the Helm chart's ServiceMonitor match under any name.
 groups:
   - name: zookeeper

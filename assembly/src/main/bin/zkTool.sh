@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tools for stored data and configurations: zkTool.sh help. docs/tools.md says what each is for. Stop the server first: a tool
+# Tools for stored data and configurations: zkTool.sh help. docs/reference/tools.md says what each is for. Stop the server first: a tool
 # takes the same lock. zkTool.sh takeover exchanges the members of a running ensemble. Exit codes: 0 nothing wrong, 1 something found, 2 invocation or configuration, 3 data.
 
 script="${BASH_SOURCE[0]}"

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk of docs/embedding.md in an empty folder, with the files that the page shows; and the same servers on the module path. */
+/** The walk of docs/develop/embedding.md in an empty folder, with the files that the page shows; and the same servers on the module path. */
 @TestInstance(Lifecycle.PER_CLASS)
 class EmbeddingIT {
-    private static final Page PAGE = Page.of("docs/embedding.md");
+    private static final Page PAGE = Page.of("docs/develop/embedding.md");
     private static final Path MODULAR = Path.of("src/test/embedding");
 
     @TempDir

@@ -73,7 +73,7 @@ class ExamplePluginsIT {
         Server.writeConfiguration(project.resolve("conf"), Server.freePort(), with("encrypted+mapdb"));
         Files.writeString(
                 project.resolve("pom.xml"),
-                String.join("\n", Page.of("docs/custom-distributions.md").shown("pom.xml"))
+                String.join("\n", Page.of("docs/extend/custom-distributions.md").shown("pom.xml"))
                         .replace("file:///opt/zookit/", kit.toUri().toString()));
         Files.write(
                 project.resolve("plugins.list"),

@@ -192,7 +192,7 @@ class LayoutIT {
         Pattern named = Pattern.compile("\\bdeploy/(?!image/|Containerfile)[\\w./-]*\\w");
         Set<String> files = new TreeSet<>();
         for (String page : List.of("monitoring", "deploying", "kubernetes")) {
-            String text = Files.readString(distribution.directory().resolve("docs/" + page + ".md"));
+            String text = Files.readString(distribution.directory().resolve("docs/operate/" + page + ".md"));
             named.matcher(text).results().map(MatchResult::group).forEach(files::add);
         }
         assertTrue(files.contains("deploy/monitoring/alerts.yml"), files::toString);

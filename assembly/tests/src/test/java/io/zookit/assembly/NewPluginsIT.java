@@ -26,17 +26,17 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The walk of docs/writing-other-plugins.md for each kind, by the lines that the page shows: a project is made, built and proved in an empty
+ * The walk of docs/extend/writing-other-plugins.md for each kind, by the lines that the page shows: a project is made, built and proved in an empty
  * folder, and a server of the distribution serves with the plugin.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class NewPluginsIT {
-    private static final Page PAGE = Page.of("docs/writing-other-plugins.md");
+    private static final Page PAGE = Page.of("docs/extend/writing-other-plugins.md");
     private static final int CONNECT_BYTES = 44;
     private static final int TIMEOUT_MILLIS = 100;
     private static final int PASSWORD_BYTES = 16;
 
-    private static final Page START = Page.of("docs/plugins.md");
+    private static final Page START = Page.of("docs/extend/plugins.md");
 
     @TempDir
     static Path directory = Path.of("");
@@ -127,7 +127,7 @@ class NewPluginsIT {
     @Test
     void aProtocolWriteReturnsItsResultThroughAFollower() throws Exception {
         Path folder = Files.createDirectories(directory.resolve("projects"));
-        Page guide = Page.of("docs/writing-a-protocol-plugin.md");
+        Page guide = Page.of("docs/extend/writing-a-protocol-plugin.md");
         type(folder, guide.linesFrom("\"$KIT\"/bin/zkTool.sh plugin new"));
         maven.run(0, folder.resolve("protocol-counter"), "verify");
         type(folder.resolve("protocol-counter"), START.linesFrom("\"$KIT\"/bin/zkTool.sh plugin install"));

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The walks of docs/writing-a-storage-plugin.md and docs/custom-distributions.md, one after the other and in empty folders: a storage of somebody
+ * The walks of docs/extend/writing-a-storage-plugin.md and docs/extend/custom-distributions.md, one after the other and in empty folders: a storage of somebody
  * else is built and proved, and a pom of ten lines makes a distribution with it. The files are the ones the page shows.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class OwnDistributionIT {
-    private static final Page PAGE = Page.of("docs/custom-distributions.md");
+    private static final Page PAGE = Page.of("docs/extend/custom-distributions.md");
 
     @TempDir
     static Path directory = Path.of("");

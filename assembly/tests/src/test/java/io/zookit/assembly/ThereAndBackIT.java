@@ -16,7 +16,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk of docs/migrating-from-apache.md with one data directory: from Apache's server to ours and back, twice, by the page's commands. */
+/** The walk of docs/operate/migrating-from-apache.md with one data directory: from Apache's server to ours and back, twice, by the page's commands. */
 class ThereAndBackIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final String DATA_OF_PAGE = "/var/lib/zookeeper";
@@ -30,7 +30,7 @@ class ThereAndBackIT {
     /** The conversions that the page shows, in their order: there, back, and there once more. */
     private List<List<String>> conversions() throws Exception {
         try (Stream<String> lines =
-                Files.lines(Page.of("docs/migrating-from-apache.md").file())) {
+                Files.lines(Page.of("docs/operate/migrating-from-apache.md").file())) {
             return lines.filter(line -> line.startsWith("    zkTool.sh convert "))
                     .map(line -> line.strip()
                             .replace(DATA_OF_PAGE, directory.resolve("data").toString()))

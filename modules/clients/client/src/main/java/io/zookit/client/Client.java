@@ -166,7 +166,7 @@ public final class Client implements AutoCloseable {
      * <p>With Zookit servers this holds for every session timeout. Apache ZooKeeper servers keep responding for
      * {@code syncLimit} ticks after they lose contact with the leader, so with those servers the guarantee needs a
      * session timeout of at least 1.5 * ({@code syncLimit} + 1) ticks, and further limits apply: see "Session
-     * certainty" in {@code docs/java-client.md}.
+     * certainty" in {@code docs/develop/java-client.md}.
      */
     public boolean isSessionCertain() {
         return session.isCertain(now());

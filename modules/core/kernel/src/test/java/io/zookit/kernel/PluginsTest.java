@@ -238,7 +238,7 @@ class PluginsTest {
         assertEquals(
                 List.of(
                         "authProvider.1=org.apache.zookeeper.server.auth.KeyAuthenticationProvider: there is no plugin for"
-                                + " the scheme key, so no client can authenticate with it. See docs/writing-an-auth-plugin.md.",
+                                + " the scheme key, so no client can authenticate with it. See docs/extend/writing-an-auth-plugin.md.",
                         "authProvider.2=org.apache.zookeeper.server.auth.SASLAuthenticationProvider: there is no plugin"
                                 + " auth/sasl, so no client can authenticate with it. Add its jar to the application."),
                 warnings(
@@ -258,7 +258,7 @@ class PluginsTest {
                 List<String> failures = failures(config(key, name), source());
                 assertEquals(1, failures.size(), failures::toString);
                 assertTrue(failures.get(0).startsWith(key + "=" + name + ": "), failures::toString);
-                assertTrue(failures.get(0).contains("docs/writing-an-auth-plugin.md"), failures::toString);
+                assertTrue(failures.get(0).contains("docs/extend/writing-an-auth-plugin.md"), failures::toString);
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class ExposureSummary {
     private static final String OPEN = "Unprotected access to this server: ";
-    private static final String PAGE = " (see docs/security.md to restrict access)";
+    private static final String PAGE = " (see docs/operate/security.md to restrict access)";
     private static final String CLOSED = "There is no unprotected access from other hosts";
 
     private ExposureSummary() {}

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ExposureSummaryTest {
     private static final String OPEN = "Unprotected access to this server: ";
     private static final String CLOSED = "There is no unprotected access from other hosts";
-    private static final String PAGE = " (see docs/security.md to restrict access)";
+    private static final String PAGE = " (see docs/operate/security.md to restrict access)";
     private static final String MEMBERS =
             "initLimit=5\nsyncLimit=5\nserver.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888\n";
 

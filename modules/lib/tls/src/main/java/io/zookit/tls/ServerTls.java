@@ -155,7 +155,8 @@ public final class ServerTls {
     static ServerTls open(Settings settings, ServerClock clock, String prefix, Function<InetAddress, String> names) {
         if (!settings.text(SCHEME).orElse("").equals("x509")) {
             throw settings.invalid(
-                    SCHEME, "expected x509. Authentication classes are not loaded; see docs/writing-an-auth-plugin.md");
+                    SCHEME,
+                    "expected x509. Authentication classes are not loaded; see docs/extend/writing-an-auth-plugin.md");
         }
         TlsRules rules = TlsRules.read(settings, prefix, supported());
         Optional<ServerContext> supplied = SuppliedContext.read(settings);

@@ -63,8 +63,10 @@ class DocumentationRulesTest {
         Path docs = ROOT.resolve("docs");
         String index = SourceTree.textOf(docs.resolve("README.md"));
         for (Path page : SourceTree.filesBelow(docs, ".md")) {
-            String name = page.getFileName().toString();
-            if (page.getParent().equals(docs) && !name.equals("README.md") && !index.contains("](" + name + ")")) {
+            String name = docs.relativize(page).toString().replace('\\', '/');
+            if (!SourceTree.textOf(page).startsWith("This page has moved")
+                    && !name.equals("README.md")
+                    && !index.contains("](" + name + ")")) {
                 violations.add("docs/README.md does not link to " + name);
             }
         }

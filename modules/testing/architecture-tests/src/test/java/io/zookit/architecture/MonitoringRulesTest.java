@@ -90,7 +90,7 @@ class MonitoringRulesTest {
 
     @Test
     void docsListOnlyExistingMetrics() {
-        String page = SourceTree.textOf(ROOT.resolve("docs/monitoring.md"));
+        String page = SourceTree.textOf(ROOT.resolve("docs/operate/monitoring.md"));
         String metrics = page.substring(page.indexOf("\n## Metrics\n"), page.indexOf("\n## Health\n"));
         assertKnown(namesIn(FIRST_CELL, metrics), 50);
     }

@@ -24,7 +24,7 @@ class ReactorRulesTest {
             Set.of("zookit-simulator", "zookit-benchmarks", "zookit-fuzz", "zookit-launchers");
 
     /**
-     * Reason: the walks of docs/embedding.md and docs/custom-distributions.md begin with {@code mvn install}, and that stops at a module of tests
+     * Reason: the walks of docs/develop/embedding.md and docs/extend/custom-distributions.md begin with {@code mvn install}, and that stops at a module of tests
      * alone, which has no file to install, unless the module says that there is nothing to do.
      */
     @Test

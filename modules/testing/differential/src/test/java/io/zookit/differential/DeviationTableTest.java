@@ -20,7 +20,7 @@ class DeviationTableTest {
         while (!Files.isDirectory(root.resolve("docs"))) {
             root = root.getParent();
         }
-        String table = Files.readString(root.resolve("docs/compatibility.md"));
+        String table = Files.readString(root.resolve("docs/reference/compatibility.md"));
         List<String> rows =
                 ROW.matcher(table).results().map(row -> row.group(1)).sorted().toList();
         List<String> allowed = Stream.of(

@@ -2,7 +2,7 @@ package io.zookit.differential;
 
 import java.util.Locale;
 
-/** Where a configuration file as a whole is taken differently on purpose. Each has a row with its name in docs/compatibility.md. */
+/** Where a configuration file as a whole is taken differently on purpose. Each has a row with its name in docs/reference/compatibility.md. */
 enum FileDeviation {
     /** The few properties without a prefix, such as jute.maxbuffer, may stand in the file. */
     PROPERTIES_WITHOUT_PREFIX,

@@ -7,7 +7,7 @@ import io.zookit.config.ValueText;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Where a value of the configuration counts differently on purpose. Each has a row with its name in docs/compatibility.md. */
+/** Where a value of the configuration counts differently on purpose. Each has a row with its name in docs/reference/compatibility.md. */
 enum SettingDeviation {
     /** Where that server does not start, the usual words for on and off are understood. */
     MORE_WORDS_FOR_SWITCHES {

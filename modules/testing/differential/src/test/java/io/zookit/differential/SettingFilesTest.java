@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole configuration files with all that is found in published ones, as both servers take them. */
 class SettingFilesTest {
-    /** On purpose, as docs/compatibility.md says: no file here names them. */
+    /** On purpose, as docs/reference/compatibility.md says: no file here names them. */
     private static final Set<String> OTHER_DEFAULTS =
             Set.of("sslQuorumReloadCertFiles", "ssl.quorum.allowReverseDnsLookup");
 

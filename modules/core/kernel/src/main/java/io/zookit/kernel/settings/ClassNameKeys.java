@@ -12,7 +12,7 @@ final class ClassNameKeys {
     private static final Set<String> CONNECTION_FACTORIES =
             Set.of(APACHE + "NIOServerCnxnFactory", APACHE + "NettyServerCnxnFactory");
     private static final String KEY_PROVIDER = APACHE + "auth.KeyAuthenticationProvider";
-    private static final String AUTH_GUIDE = "docs/writing-an-auth-plugin.md";
+    private static final String AUTH_GUIDE = "docs/extend/writing-an-auth-plugin.md";
     /**
      * The package of Apache ZooKeeper's metrics providers that export nothing. They need no plugin, because
      * {@code mntr} always reports the metrics.
