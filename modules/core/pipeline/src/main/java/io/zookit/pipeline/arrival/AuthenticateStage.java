@@ -8,7 +8,6 @@ import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthLog;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.GuardedScheme;
-import io.zookit.pipeline.auth.OpenExchange;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.schedule.StateExecutor;
@@ -194,11 +193,8 @@ public final class AuthenticateStage implements AutoCloseable {
             if (scheme == null) {
                 return AuthVerdict.denied("there is no such scheme");
             }
-            OpenExchange open = connection.exchange();
-            connection.exchange(null);
-            AuthExchange exchange = open != null && open.scheme().equals(packet.scheme())
-                    ? open.exchange()
-                    : scheme.begin(connection.peer());
+            AuthExchange open = connection.exchange().take(packet.scheme());
+            AuthExchange exchange = open != null ? open : scheme.begin(connection.peer());
             if (exchange == null) {
                 return AuthVerdict.denied("the scheme failed: begin returned null");
             }
@@ -217,7 +213,7 @@ public final class AuthenticateStage implements AutoCloseable {
                         ids.isEmpty() ? packet.scheme() : null);
             }
             if (step instanceof AuthStep.Continue challenge) {
-                connection.exchange(new OpenExchange(packet.scheme(), exchange));
+                connection.exchange().put(packet.scheme(), exchange);
                 return new AuthVerdict(null, List.of(), () -> false, grants, challenge.token(), this::denied, null);
             }
             elsewhere = step instanceof AuthStep.Denied && exchange.sendsElsewhere();

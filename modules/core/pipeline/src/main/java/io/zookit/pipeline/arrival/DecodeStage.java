@@ -11,7 +11,7 @@ import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ClientConnection.Phase;
+import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;
@@ -86,22 +86,23 @@ public final class DecodeStage {
      * @return whether the transport should continue reading
      */
     boolean received(ClientConnection connection, ByteBuffer bytes) {
-        connection.readAt(clock.monotonicNanos());
+        connection.input().readAt(clock.monotonicNanos());
         int before = bytes.position();
         boolean more = take(connection, bytes);
-        connection.countBytes(bytes.position() - before);
+        connection.input().countBytes(bytes.position() - before);
         return more;
     }
 
     private boolean take(ClientConnection connection, ByteBuffer bytes) {
         int start = bytes.position();
         while (bytes.remaining() >= LENGTH_BYTES) {
-            if (connection.phase() == Phase.CONNECTING || connection.phase() == Phase.ENDED) {
+            if (connection.input().phase() == Phase.CONNECTING
+                    || connection.input().phase() == Phase.ENDED) {
                 return false;
             }
 
             int length = bytes.getInt(bytes.position());
-            if (connection.phase() == Phase.NEW && commands.isWord(length)) {
+            if (connection.input().phase() == Phase.NEW && commands.isWord(length)) {
                 FourLetterCommand command = commands.word(length);
                 if (bytes.remaining() < LENGTH_BYTES + command.parameterBytes()) {
                     return true;
@@ -111,7 +112,9 @@ public final class DecodeStage {
                         command.with(bytes.slice(bytes.position() + LENGTH_BYTES, command.parameterBytes())));
             }
             boolean oversized = length < 0 || length > frameBytesMax;
-            if (oversized && connection.usesExtendedMultiRead() && bytes.remaining() < LENGTH_BYTES + HEADER_BYTES) {
+            if (oversized
+                    && connection.input().usesExtendedMultiRead()
+                    && bytes.remaining() < LENGTH_BYTES + HEADER_BYTES) {
                 // The limit depends on the opcode.
                 return true;
             }
@@ -140,7 +143,8 @@ public final class DecodeStage {
             }
             bytes.position(end);
         }
-        return connection.phase() != Phase.CONNECTING && connection.phase() != Phase.ENDED;
+        return connection.input().phase() != Phase.CONNECTING
+                && connection.input().phase() != Phase.ENDED;
     }
 
     /** Returns the connections that are not being read. The state thread resumes them. */
@@ -156,7 +160,7 @@ public final class DecodeStage {
     /** Returns whether a frame above {@code jute.maxbuffer} may be read now. Otherwise pauses or closes its connection. */
     private boolean admitOversized(ClientConnection connection, ByteBuffer bytes, int length) {
         if (length < 0
-                || !connection.usesExtendedMultiRead()
+                || !connection.input().usesExtendedMultiRead()
                 || bytes.getInt(bytes.position() + LENGTH_BYTES + Integer.BYTES) != OpCode.MULTI_READ.code()) {
             return tooLong(connection, length);
         }
@@ -173,7 +177,7 @@ public final class DecodeStage {
 
     private @Nullable Operation<?> operation(ClientConnection connection, int code, int length) {
         if (length <= frameBytesMax) {
-            return connection.usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
+            return connection.input().usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
         }
         int readsMax = paused.largeReads().readsMax();
         return operations.boundedMultiRead(
@@ -195,14 +199,14 @@ public final class DecodeStage {
 
     private boolean refuse(ClientConnection connection, String reason) {
         LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
-        connection.phase(Phase.ENDED);
+        connection.input().phase(Phase.ENDED);
         connection.transport().close();
         return false;
     }
 
     private boolean command(ClientConnection connection, FourLetterCommand command) {
         pendingCommands.add(new PendingCommand(connection, command));
-        connection.phase(Phase.ENDED);
+        connection.input().phase(Phase.ENDED);
         return false;
     }
 
@@ -212,7 +216,7 @@ public final class DecodeStage {
      * @return false if the request ring is full and the frame must be offered again
      */
     private boolean frame(ClientConnection connection, ByteBuffer payload) {
-        return connection.phase() == Phase.NEW ? connect(connection, payload) : request(connection, payload);
+        return connection.input().phase() == Phase.NEW ? connect(connection, payload) : request(connection, payload);
     }
 
     private boolean connect(ClientConnection connection, ByteBuffer payload) {
@@ -224,11 +228,11 @@ public final class DecodeStage {
             return true;
         }
         // Reading pauses until the state thread has handled the connect request and resumes the connection.
-        connection.phase(Phase.CONNECTING);
+        connection.input().phase(Phase.CONNECTING);
         if (publish(event -> event.connect(connection, request))) {
             return true;
         }
-        connection.phase(Phase.NEW);
+        connection.input().phase(Phase.NEW);
         return false;
     }
 
@@ -245,13 +249,13 @@ public final class DecodeStage {
         }
         Operation<?> operation = operation(connection, code, payload.limit());
         Request request = operation == null
-                ? Request.unknown(xid, connection.readNanos())
-                : Request.decode(operation, xid, payload, connection.readNanos(), role.mayForward());
+                ? Request.unknown(xid, connection.input().readNanos())
+                : Request.decode(operation, xid, payload, connection.input().readNanos(), role.mayForward());
         if (!publish(connection, request)) {
             return false;
         }
         if (operation == null) {
-            connection.phase(Phase.ENDED);
+            connection.input().phase(Phase.ENDED);
         }
         return true;
     }
@@ -286,7 +290,7 @@ public final class DecodeStage {
             refuse(connection, malformed.getMessage() + " in an auth packet");
             return;
         }
-        connection.phase(Phase.CONNECTING);
+        connection.input().phase(Phase.CONNECTING);
         authenticate.begin(connection, packet);
     }
 

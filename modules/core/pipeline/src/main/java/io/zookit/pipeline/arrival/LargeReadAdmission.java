@@ -71,7 +71,7 @@ final class LargeReadAdmission {
             }
             return true;
         }
-        connection.paused(true);
+        connection.input().paused(true);
         waiting.put(connection, length);
         return false;
     }
@@ -102,7 +102,7 @@ final class LargeReadAdmission {
         receiving.forEach((connection, reservation) -> {
             // The server does not read from a client with much unread output, which has a timeout of its own.
             if (waiting.isEmpty()
-                    || connection.isReadingPaused()
+                    || connection.input().isPaused()
                     || connection.transport().pendingBytes() > 0) {
                 reservation.idleChecks = 0;
             } else if (++reservation.idleChecks == checks) {

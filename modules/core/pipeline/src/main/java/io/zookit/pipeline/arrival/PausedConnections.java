@@ -38,13 +38,13 @@ public final class PausedConnections {
     }
 
     void awaitSlot(ClientConnection connection, boolean gotSome) {
-        connection.paused(true);
+        connection.input().paused(true);
         (gotSome ? withSomeSlots : withoutSlot).add(connection);
     }
 
     /** Records that a connection is not read until there is memory for a request of the given length. */
     public void awaitMemory(ClientConnection connection, int length) {
-        connection.paused(true);
+        connection.input().paused(true);
         withoutMemory.add(new Waiter(connection, length));
     }
 
@@ -85,7 +85,7 @@ public final class PausedConnections {
     }
 
     private static void resume(ClientConnection paused) {
-        paused.paused(false);
+        paused.input().paused(false);
         paused.transport().resumeReading();
     }
 

@@ -1,10 +1,25 @@
 package io.zookit.pipeline.auth;
 
 import io.zookit.spi.auth.AuthExchange;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An authentication exchange that is waiting for the client's next step.
- *
- * @param scheme the name of the scheme that started the exchange
+ * The part of a connection that the authentication threads own: the exchange that waits for the client's next step.
+ * A connection runs one step at a time.
  */
-public record OpenExchange(String scheme, AuthExchange exchange) {}
+public final class OpenExchange {
+    private String scheme = "";
+    private @Nullable AuthExchange exchange;
+
+    public void put(String schemeName, AuthExchange unfinished) {
+        scheme = schemeName;
+        exchange = unfinished;
+    }
+
+    /** Removes the exchange, and returns it if it belongs to the given scheme. */
+    public @Nullable AuthExchange take(String schemeName) {
+        AuthExchange open = scheme.equals(schemeName) ? exchange : null;
+        exchange = null;
+        return open;
+    }
+}

@@ -17,6 +17,7 @@ import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.ChangesRequest;
+import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayDeque;
@@ -25,29 +26,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pipeline's state for one client connection.
+ * A client connection, as the state thread sees it: its session, identities, pending requests and output. Its
+ * transport thread owns the {@link #input}, and the authentication threads own the {@link #exchange}.
  *
- * <p>Each group of fields belongs to the thread named in its comment: the connection's transport thread (the DECODE
- * stage), the state thread, or an authentication scheme's thread (the AUTHENTICATE stage). Other threads may also read
- * the volatile fields. As an exception, the state thread may change the connection's phase during
- * {@link Phase#CONNECTING}, because the transport thread does not read from the connection in that phase.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work. A <em>lease</em> is the period in which
- * the server may respond to the client because the session cannot be about to expire (see {@code SessionLeases}). A
- * <em>term</em> is the period between two changes of the server's role.
+ * <p>Not thread-safe, except for the methods that only read a final field or state otherwise.
  */
 public final class ClientConnection implements Caller, CommandClient {
-    /** The protocol phase, which determines what DECODE reads next. */
-    public enum Phase {
-        /** Nothing has been received. A four-letter command or a connect request is expected. */
-        NEW,
-        /** A connect request or credentials are being processed. Reading is paused. */
-        CONNECTING,
-        /** Requests are expected. */
-        OPEN,
-        /** Nothing more is read, and the connection is about to close. */
-        ENDED
-    }
 
     private final int number;
     private final Connection transport;
@@ -55,32 +39,17 @@ public final class ClientConnection implements Caller, CommandClient {
     private final long acceptedMillis;
     private volatile boolean closed;
 
-    /**
-     * Whether the client uses the extended form of multiRead. The state thread sets this field before it announces the
-     * extension to the client, and the client uses that form only after the announcement. The transport thread reads
-     * this field.
-     */
-    private volatile boolean extendedMultiRead;
-
-    // Transport thread (DECODE)
-    private Phase phase = Phase.NEW;
-    private long readNanos;
-    private long receivedBytes;
+    private final ConnectionInput input = new ConnectionInput();
+    private final OpenExchange exchange = new OpenExchange();
     private final ConnectionMemory memory = new ConnectionMemory();
-    /** Whether reading is paused for lack of pipeline capacity. Set by DECODE and cleared by the state thread. */
-    private volatile boolean paused;
 
-    // State thread
+    private @Nullable Handshake handshake;
+    private final ConnectionActivity activity = new ConnectionActivity();
     private @Nullable Session<ClientConnection> session;
 
     private int term;
     private int generation;
     private long leaseEndNanos = Long.MAX_VALUE;
-    private long activeNanos;
-    private boolean awaitsRenewal;
-    private boolean sendsReadOnlyByte;
-    private int protocolVersion;
-    private boolean requestedSession;
     private volatile List<Id> identities;
     /** Created lazily, because most connections never authenticate. */
     private @Nullable AuthInfo authInfo;
@@ -94,13 +63,16 @@ public final class ClientConnection implements Caller, CommandClient {
     private final RequestQueue queue = new RequestQueue();
     private final ConnectionStatistics statistics = new ConnectionStatistics();
     private long reservedBytes;
-    private boolean active;
     private boolean abandoned;
     private @Nullable ArrayDeque<InFlight> forwardedWrites;
-    private long nextTouchMillis = Long.MIN_VALUE;
 
-    // Scheme's thread (AUTHENTICATE), one step at a time
-    private @Nullable OpenExchange exchange;
+    /**
+     * The options that the connect request has negotiated.
+     *
+     * @param protocolVersion its bits are the extensions that client and server both support
+     * @param hasReadOnly whether the request had a {@code readOnly} byte, in which case the response has one too
+     */
+    public record Handshake(int protocolVersion, boolean hasReadOnly) {}
 
     /**
      * Creates the state of an accepted connection.
@@ -125,6 +97,24 @@ public final class ClientConnection implements Caller, CommandClient {
     @Override
     public Connection transport() {
         return transport;
+    }
+
+    public ConnectionInput input() {
+        return input;
+    }
+
+    public OpenExchange exchange() {
+        return exchange;
+    }
+
+    public ConnectionActivity activity() {
+        return activity;
+    }
+
+    /** Resumes reading after a connect request or credentials have been accepted. */
+    public void acceptRequests() {
+        input.phase(ConnectionInput.Phase.OPEN);
+        transport.resumeReading();
     }
 
     public PeerFacts peer() {
@@ -152,32 +142,6 @@ public final class ClientConnection implements Caller, CommandClient {
 
     public void markClosed() {
         closed = true;
-    }
-
-    public Phase phase() {
-        return phase;
-    }
-
-    public void phase(Phase next) {
-        phase = next;
-    }
-
-    /** Returns when the bytes being decoded were read, on the monotonic clock. */
-    public long readNanos() {
-        return readNanos;
-    }
-
-    public void readAt(long nanos) {
-        readNanos = nanos;
-    }
-
-    /** Returns the number of bytes decoded so far. Other threads may see a slightly stale value. */
-    public long receivedBytes() {
-        return receivedBytes;
-    }
-
-    public void countBytes(int taken) {
-        receivedBytes += taken;
     }
 
     /** Returns the session, or {@code null} until one has been created or resumed. */
@@ -242,61 +206,30 @@ public final class ClientConnection implements Caller, CommandClient {
         leaseEndNanos = nanos;
     }
 
-    /** Returns when the latest request, or the connect request, was processed, on the monotonic clock. */
-    public long activeNanos() {
-        return activeNanos;
-    }
-
-    public void activeNanos(long nanos) {
-        activeNanos = nanos;
-    }
-
-    /** Returns whether the connection is queued for the next lease renewal. */
-    public boolean awaitsRenewal() {
-        return awaitsRenewal;
-    }
-
-    public void awaitsRenewal(boolean queued) {
-        awaitsRenewal = queued;
-    }
-
     /** Returns the term of the server's role in which the connection was bound to its session. */
     public int term() {
         return term;
     }
 
-    /** Returns the negotiated protocol version, whose bits are the extensions that client and server both support. */
-    public int protocolVersion() {
-        return protocolVersion;
+    /** Returns the negotiated options, or {@code null} until the connect request has been handled. */
+    public @Nullable Handshake handshake() {
+        return handshake;
     }
 
-    public void protocolVersion(int agreed) {
-        protocolVersion = agreed;
-        requestedSession = true;
-    }
-
-    /** Returns whether the connect request has been handled. The session may not be established yet. */
-    public boolean hasRequestedSession() {
-        return requestedSession;
+    public void negotiate(ConnectRequest request) {
+        handshake = new Handshake(
+                request.protocolVersion() & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE),
+                request.hasReadOnly());
     }
 
     /** Returns whether the connect request came from Zookit's client. */
     public boolean isZookitClient() {
-        return (protocolVersion & ChangesRequest.ABILITY) != 0;
+        return handshake != null && (handshake.protocolVersion() & ChangesRequest.ABILITY) != 0;
     }
 
     /** Returns whether the client has requested an administrative session. */
     public boolean isAdministrative() {
-        return (protocolVersion & ControlRequest.ADMINISTRATIVE) != 0;
-    }
-
-    /** Returns whether the connect request had a {@code readOnly} byte, in which case the response has one too. */
-    public boolean sendsReadOnlyByte() {
-        return sendsReadOnlyByte;
-    }
-
-    public void sendsReadOnlyByte(boolean answers) {
-        sendsReadOnlyByte = answers;
+        return handshake != null && (handshake.protocolVersion() & ControlRequest.ADMINISTRATIVE) != 0;
     }
 
     @Override
@@ -337,15 +270,6 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns the heap of the authenticated identities, and of the events that wait for their renewal. */
     public long authenticatedBytes() {
         return authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes());
-    }
-
-    /** Returns the authentication exchange that is waiting for the client's next step, or {@code null}. */
-    public @Nullable OpenExchange exchange() {
-        return exchange;
-    }
-
-    public void exchange(@Nullable OpenExchange open) {
-        exchange = open;
     }
 
     @Override
@@ -419,19 +343,6 @@ public final class ClientConnection implements Caller, CommandClient {
         return memory;
     }
 
-    /** Sets whether reading is paused for lack of pipeline capacity. */
-    public void paused(boolean now) {
-        paused = now;
-    }
-
-    /**
-     * Returns whether the server has paused reading from this connection. While it has, a lack of requests does not
-     * mean that the client is inactive.
-     */
-    public boolean isReadingPaused() {
-        return paused;
-    }
-
     /** Returns the memory that is reserved for the responses to the reads in {@link #waiting}. */
     public long reservedBytes() {
         return reservedBytes;
@@ -444,15 +355,6 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns the metrics of this connection. */
     public ConnectionStatistics statistics() {
         return statistics;
-    }
-
-    /** Returns whether a request from this connection was received in the current cycle. */
-    public boolean isActive() {
-        return active;
-    }
-
-    public void active(boolean inThisTurn) {
-        active = inThisTurn;
     }
 
     /** Returns whether the server has abandoned this connection and ignores its remaining requests. */
@@ -482,22 +384,8 @@ public final class ClientConnection implements Caller, CommandClient {
         return count;
     }
 
-    /** Returns when session activity is next reported to the leader, in milliseconds of the monotonic clock. */
-    public long nextTouchMillis() {
-        return nextTouchMillis;
-    }
-
-    public void nextTouchMillis(long millis) {
-        nextTouchMillis = millis;
-    }
-
-    /** Returns whether the client uses the extended form of multiRead. */
-    public boolean usesExtendedMultiRead() {
-        return extendedMultiRead;
-    }
-
     @Override
     public void useExtendedMultiRead() {
-        extendedMultiRead = true;
+        input.extendedMultiRead = true;
     }
 }

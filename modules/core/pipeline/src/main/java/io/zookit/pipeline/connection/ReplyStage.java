@@ -12,6 +12,7 @@ import io.zookit.wire.ReplyHeader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +142,8 @@ public final class ReplyStage {
     public void connected(ClientConnection connection, ConnectResponse response) {
         if (!connection.isClosed()) {
             JuteWriter writer = output(connection);
-            response.write(writer, connection.protocolVersion(), connection.sendsReadOnlyByte());
+            ClientConnection.Handshake handshake = Objects.requireNonNull(connection.handshake(), "handshake");
+            response.write(writer, handshake.protocolVersion(), handshake.hasReadOnly());
             statistics.countConnected();
             written(connection, writer);
         }
@@ -184,6 +186,12 @@ public final class ReplyStage {
     public void close(ClientConnection connection) {
         handOver(connection);
         unread.close(connection);
+    }
+
+    /** Closes a connection like {@link #close}, and discards the requests that have not started. */
+    public void disconnect(ClientConnection connection) {
+        connection.abandon();
+        close(connection);
     }
 
     /** Passes all buffered output to the transport. Called at the end of each cycle. */

@@ -113,8 +113,11 @@ public final class RequestIntake {
             case REQUEST -> connection.enqueue(event.request());
             case CONNECT -> queue.connect(event.connectRequest());
             case AUTHENTICATED ->
-                queue.authentication(
-                        new Authentication(event.xid(), event.saslRequest(), event.verdict(), connection.readNanos()));
+                queue.authentication(new Authentication(
+                        event.xid(),
+                        event.saslRequest(),
+                        event.verdict(),
+                        connection.input().readNanos()));
         }
         runQueue.wake(connection);
     }
@@ -129,7 +132,7 @@ public final class RequestIntake {
         while ((closed = accept.closedConnections().poll()) != null) {
             unread.closed(closed);
             server.state().watches().removeAll(closed);
-            server.statistics().countClosed(closed.receivedBytes(), closed.session() != null);
+            server.statistics().countClosed(closed.input().receivedBytes(), closed.session() != null);
             if (closed.queue().isEmpty()) {
                 remove(closed);
             } else {

@@ -61,8 +61,7 @@ public final class ForwardedWrites implements WritePath {
 
     /** Closes the connection of a request that cannot be forwarded, because the leader lacks its protocol extension. */
     private void drop(ClientConnection connection, Request request) {
-        connection.abandon();
-        replies.close(connection);
+        replies.disconnect(connection);
         responses.done(connection, request);
     }
 }

@@ -395,8 +395,7 @@ public final class LeaderRequestHandler {
     private void disconnect(Session<ClientConnection> session) {
         ClientConnection before = session.revoke();
         if (before != null) {
-            before.abandon();
-            replies.close(before);
+            replies.disconnect(before);
         }
     }
 

@@ -269,8 +269,7 @@ public final class RequestForwarder {
         ArrayDeque<PendingResume> clients = resuming.get(sessionId);
         if (clients != null) {
             for (PendingResume client : clients) {
-                client.connection().abandon();
-                replies.close(client.connection());
+                replies.disconnect(client.connection());
             }
         }
     }
@@ -308,8 +307,8 @@ public final class RequestForwarder {
     /** Reports session activity to the leader, at a limited rate. */
     public void touched(Session<ClientConnection> session, ClientConnection connection) {
         long nowMillis = clock.monotonicMillis();
-        if (nowMillis >= connection.nextTouchMillis()) {
-            connection.nextTouchMillis(nowMillis + TOUCH_INTERVAL_MILLIS);
+        if (nowMillis >= connection.activity().nextReportMillis) {
+            connection.activity().nextReportMillis = nowMillis + TOUCH_INTERVAL_MILLIS;
             consensus.touched(session.id(), session.timeoutMillis());
         }
     }

@@ -368,7 +368,7 @@ public record PipelineFacts(
     private long bytesReceived() {
         long bytes = 0;
         for (ClientConnection connection : accept.connections()) {
-            bytes += connection.receivedBytes();
+            bytes += connection.input().receivedBytes();
         }
         return statistics.bytesReceived(bytes);
     }

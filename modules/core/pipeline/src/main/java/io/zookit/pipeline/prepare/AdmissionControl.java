@@ -151,8 +151,7 @@ public final class AdmissionControl {
     /** Drops a stale request and all later requests of its connection, to preserve their order. */
     private void drop(ClientConnection connection) {
         listener.exceeded(Limit.STALE, () -> connection.peer().remoteAddress() + ": a stale request was dropped");
-        connection.abandon();
-        replies.close(connection);
+        replies.disconnect(connection);
     }
 
     /**

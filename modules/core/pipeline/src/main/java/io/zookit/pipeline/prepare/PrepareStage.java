@@ -5,7 +5,6 @@ import io.zookit.operation.LimitListener;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ClientConnection.Phase;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.connection.RequestQueue;
@@ -103,12 +102,12 @@ public final class PrepareStage {
             return;
         }
         if (result.saslRequest()) {
-            Request request = Request.sasl(result.xid(), verdict.token(), connection.readNanos());
+            Request request = Request.sasl(
+                    result.xid(), verdict.token(), connection.input().readNanos());
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
         } else {
             replies.reply(connection, result.xid(), 0, verdict::writeToken);
         }
-        connection.phase(Phase.OPEN);
-        connection.transport().resumeReading();
+        connection.acceptRequests();
     }
 }

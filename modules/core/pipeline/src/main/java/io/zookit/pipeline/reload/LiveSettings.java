@@ -61,8 +61,7 @@ public final class LiveSettings {
                 LOG.info(
                         "The reload has revoked a granted identity of {}; closing the connection",
                         connection.peer().remoteAddress());
-                connection.abandon();
-                replies.close(connection);
+                replies.disconnect(connection);
             }
         });
     }

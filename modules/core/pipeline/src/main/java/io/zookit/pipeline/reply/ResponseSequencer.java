@@ -312,8 +312,7 @@ public final class ResponseSequencer {
             }
 
             if (request.endsConnectionAfter(readResult)) {
-                connection.abandon();
-                replies.close(connection);
+                replies.disconnect(connection);
             }
         }
         responded(connection, request, request.code(), false);
@@ -346,8 +345,7 @@ public final class ResponseSequencer {
         if (outcome.failedWith(ErrorCode.SESSION_MOVED)) {
             // As in ZooKeeper, close the connection without a response. The session may in fact belong to this server
             // while the leader's record of its owner is outdated. The client's reconnect corrects that record.
-            connection.abandon();
-            replies.close(connection);
+            replies.disconnect(connection);
             done(connection, request);
             return;
         }

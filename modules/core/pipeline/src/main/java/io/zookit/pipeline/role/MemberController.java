@@ -88,9 +88,8 @@ public final class MemberController implements MemberControl {
     /** Closes the client connections, including those whose session is still being created or resumed. */
     private void closeClients() {
         for (ClientConnection connection : connections.get()) {
-            if (role.isDraining() && connection.hasRequestedSession() && !connection.isAdministrative()) {
-                connection.abandon();
-                replies.close(connection);
+            if (role.isDraining() && connection.handshake() != null && !connection.isAdministrative()) {
+                replies.disconnect(connection);
             }
         }
     }

@@ -13,9 +13,7 @@ import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
 import io.zookit.session.SessionTimeouts;
-import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
-import io.zookit.wire.ControlRequest;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,9 +86,7 @@ public final class ConnectHandler {
             return;
         }
         server.statistics().countConnectRequest();
-        connection.sendsReadOnlyByte(request.hasReadOnly());
-        connection.protocolVersion(
-                request.protocolVersion() & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE));
+        connection.negotiate(request);
         if (!serves(request, connection.isAdministrative())) {
             replies.close(connection);
             return;
@@ -111,7 +107,7 @@ public final class ConnectHandler {
         }
         int timeoutMillis = SessionTimeouts.negotiate(
                 request.timeoutMillis(), options.sessionTimeoutMillisMin(), options.sessionTimeoutMillisMax());
-        connection.activeNanos(server.clock().monotonicNanos());
+        connection.activity().lastNanos = server.clock().monotonicNanos();
         if (request.sessionId() == 0) {
             open(connection, timeoutMillis);
         } else {

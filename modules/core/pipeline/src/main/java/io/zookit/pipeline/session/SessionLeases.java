@@ -88,7 +88,7 @@ public final class SessionLeases implements TimedTask {
      */
     void start(ClientConnection connection, Session<ClientConnection> session) {
         if (role.fencesSessions() && !session.isLocal()) {
-            extend(connection, session, connection.activeNanos());
+            extend(connection, session, connection.activity().lastNanos);
         }
     }
 
@@ -115,15 +115,15 @@ public final class SessionLeases implements TimedTask {
      *     time.
      */
     void active(ClientConnection connection, Session<ClientConnection> session, long nowNanos) {
-        connection.activeNanos(nowNanos);
+        connection.activity().lastNanos = nowNanos;
         queue(connection, session);
         Request newest = connection.queue().last();
         urgent |= newest != null && newest.code() != OpCode.PING && !connection.hasLeaseAt(newest.receivedNanos());
     }
 
     private void queue(ClientConnection connection, Session<ClientConnection> session) {
-        if (!connection.awaitsRenewal()) {
-            connection.awaitsRenewal(true);
+        if (!connection.activity().awaitsRenewal) {
+            connection.activity().awaitsRenewal = true;
             queued.add(connection);
             int intervalMillis = Math.min(session.timeoutMillis() / 16, BATCH_INTERVAL_MILLIS_MAX);
             dueMillis = Math.min(dueMillis, lastBatchMillis + intervalMillis);
@@ -148,12 +148,12 @@ public final class SessionLeases implements TimedTask {
         List<Renewal> batch = new ArrayList<>();
         while (!queued.isEmpty() && batch.size() < BATCH_SESSIONS_MAX) {
             ClientConnection next = queued.remove();
-            next.awaitsRenewal(false);
+            next.activity().awaitsRenewal = false;
             Session<ClientConnection> session = next.session();
             // Also report a connection that has closed in the meantime, because its last request must still restart the
             // session's timeout.
             if (session != null && next.isLatest()) {
-                batch.add(new Renewal(next, session, next.activeNanos()));
+                batch.add(new Renewal(next, session, next.activity().lastNanos));
             }
         }
         if (batch.isEmpty()) {
@@ -202,7 +202,7 @@ public final class SessionLeases implements TimedTask {
 
     /** Drops the renewals of a role that has ended. The leases remain valid, because the next leader grants every session its full timeout. */
     void end() {
-        queued.forEach(connection -> connection.awaitsRenewal(false));
+        queued.forEach(connection -> connection.activity().awaitsRenewal = false);
         queued.clear();
         inFlight.clear();
         dueMillis = Long.MAX_VALUE;

@@ -8,7 +8,6 @@ import io.zookit.model.OpCode;
 import io.zookit.monitoring.Statistics;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ClientConnection.Phase;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.propose.ProposeStage;
@@ -250,8 +249,7 @@ public final class SessionLifecycle {
             // Record now that no client waits for this connection's forwarded writes. The leader sends back their
             // transactions earlier than the transaction of any write from the session's next connection.
             replication.disconnected(earlier);
-            earlier.abandon();
-            replies.close(earlier);
+            replies.disconnect(earlier);
         }
     }
 
@@ -294,8 +292,7 @@ public final class SessionLifecycle {
                 connection,
                 new ConnectResponse(
                         session.timeoutMillis(), session.id(), passwords.password(session.id()), role.readsOnly()));
-        connection.phase(Phase.OPEN);
-        connection.transport().resumeReading();
+        connection.acceptRequests();
     }
 
     /** Returns whether a connection can be kept across an election, because it is still attached to its session. */
@@ -314,7 +311,7 @@ public final class SessionLifecycle {
         if (!session.isLocal()) {
             replication.retained(session);
         }
-        if (!connection.hasLeaseAt(connection.activeNanos())) {
+        if (!connection.hasLeaseAt(connection.activity().lastNanos)) {
             touch(connection, clock.monotonicNanos());
         }
     }
@@ -350,8 +347,8 @@ public final class SessionLifecycle {
 
     /** Records activity on a connection in the current cycle. */
     public void markActive(ClientConnection connection) {
-        if (!connection.isActive()) {
-            connection.active(true);
+        if (!connection.activity().inThisCycle) {
+            connection.activity().inThisCycle = true;
             activeConnections.add(connection);
         }
     }
@@ -366,7 +363,7 @@ public final class SessionLifecycle {
         long nowNanos = clock.monotonicNanos();
         for (int i = 0; i < activeConnections.size(); i++) {
             ClientConnection connection = activeConnections.get(i);
-            connection.active(false);
+            connection.activity().inThisCycle = false;
             touch(connection, nowNanos);
         }
         activeConnections.clear();
@@ -405,7 +402,9 @@ public final class SessionLifecycle {
         Session<ClientConnection> session = state.findSession(sessionId);
         ClientConnection client = session == null ? null : session.connection();
         boolean isElsewhere = client == null && role.leads() && !role.isStandalone();
-        if (session != null && ((isElsewhere && resumedFromPause) || (client != null && client.isReadingPaused()))) {
+        if (session != null
+                && ((isElsewhere && resumedFromPause)
+                        || (client != null && client.input().isPaused()))) {
             // Restart the timeout instead of expiring the session: its latest activity may not have been read yet,
             // because reading from its connection is paused or because a learner has not reported the activity.
             expiry.touch(sessionId, session.timeoutMillis(), nowMillis);

@@ -17,7 +17,7 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ClientConnection.Phase;
+import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.StateExecutor;
@@ -66,7 +66,7 @@ public class DecodeStageTest {
 
     DecodeStageTest() {
         ring.addGatingSequences(poller.getSequence());
-        connection.phase(Phase.OPEN);
+        connection.input().phase(Phase.OPEN);
     }
 
     @AfterEach
@@ -159,7 +159,7 @@ public class DecodeStageTest {
         }
         ByteBuffer received = ByteBuffer.wrap(bytes.toByteArray());
         assertFalse(decode.received(connection, received));
-        assertTrue(connection.isReadingPaused());
+        assertTrue(connection.input().isPaused());
         assertEquals(List.of(1, 2, 3, 4), takeAll(new ArrayList<>()));
         decode.paused().resume();
         assertEquals(1, transport.timesResumed());
@@ -178,10 +178,10 @@ public class DecodeStageTest {
             assertFalse(decode.received(connection, received), "one connection gets half of the memory");
             assertEquals(List.of(xid), takeAll(held));
             decode.paused().resume();
-            assertTrue(connection.isReadingPaused());
+            assertTrue(connection.input().isPaused());
             release(held.remove(0));
             decode.paused().resume();
-            assertFalse(connection.isReadingPaused());
+            assertFalse(connection.input().isPaused());
         }
         assertTrue(decode.received(connection, received));
     }
@@ -216,10 +216,10 @@ public class DecodeStageTest {
             create(xid, LARGE);
         }
         assertFalse(decode.received(connection, ByteBuffer.wrap(bytes.toByteArray())));
-        assertTrue(connection.isReadingPaused());
+        assertTrue(connection.input().isPaused());
         assertEquals(List.of(1), takeAll(new ArrayList<>()));
         ClientConnection other = new ClientConnection(2, new SilentConnection(), Accounts.replies(), List.of(), 0);
-        other.phase(Phase.OPEN);
+        other.input().phase(Phase.OPEN);
         bytes.clear();
         exists(7);
         assertTrue(decode.received(other, ByteBuffer.wrap(bytes.toByteArray())));

@@ -23,9 +23,9 @@ class LargeReadAdmissionTest {
         assertEquals(List.of(), reads.stalled(1), "nobody waits");
 
         assertFalse(reads.reserve(second, length, 8));
-        first.paused(true);
+        first.input().paused(true);
         assertEquals(List.of(), reads.stalled(1), "the server does not read");
-        first.paused(false);
+        first.input().paused(false);
 
         assertEquals(List.of(), reads.stalled(2));
         reads.reserve(first, length, 100_000);

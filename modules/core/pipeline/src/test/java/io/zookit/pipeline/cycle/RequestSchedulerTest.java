@@ -339,7 +339,7 @@ class RequestSchedulerTest {
         Client client = open();
         paused.awaitMemory(client.connection, MEGABYTE);
         cycle();
-        assertTrue(client.connection.isActive());
+        assertTrue(client.connection.activity().inThisCycle);
     }
 
     @Test

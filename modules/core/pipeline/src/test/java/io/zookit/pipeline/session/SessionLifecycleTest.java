@@ -65,7 +65,7 @@ class SessionLifecycleTest {
         fixture.connects.connect(
                 client.connection,
                 new ConnectRequest(protocolVersion, 0, PipelineFixture.TIMEOUT_MILLIS, 0, new byte[0], true, false));
-        return client.connection.protocolVersion();
+        return client.connection.handshake().protocolVersion();
     }
 
     private Session<ClientConnection> session(long sessionId) {
@@ -119,10 +119,10 @@ class SessionLifecycleTest {
     void aClientThatThisServerDoesNotReadKeepsItsSession() {
         Client client = fixture.open();
         fixture.commit();
-        client.connection.paused(true);
+        client.connection.input().paused(true);
         fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
         assertFalse(session(client.sessionId()).isClosing());
-        client.connection.paused(false);
+        client.connection.input().paused(false);
         fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
         assertTrue(session(client.sessionId()).isClosing());
     }

@@ -15,7 +15,7 @@ import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ClientConnection.Phase;
+import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.MemoryLimits;
@@ -126,8 +126,8 @@ class FrameSplitterFuzzTest {
                 reads |= again;
             }
         }
-        boolean waitsForVerdict = connection.phase() == Phase.CONNECTING;
-        events.add(connection.phase() + (waitsForVerdict ? "" : peer.isClosed() ? " closed" : " open"));
+        boolean waitsForVerdict = connection.input().phase() == Phase.CONNECTING;
+        events.add(connection.input().phase() + (waitsForVerdict ? "" : peer.isClosed() ? " closed" : " open"));
         return events;
     }
 
@@ -150,7 +150,7 @@ class FrameSplitterFuzzTest {
             poller.poll((event, sequence, endOfBatch) -> {
                 switch (event.kind()) {
                     case CONNECT -> {
-                        connection.phase(Phase.OPEN);
+                        connection.input().phase(Phase.OPEN);
                         opened[0] = true;
                         events.add("connect " + event.connectRequest().sessionId());
                     }
