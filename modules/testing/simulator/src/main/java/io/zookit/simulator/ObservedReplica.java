@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MemberReport;
@@ -8,6 +9,7 @@ import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Intercepts the calls from a server's ZAB implementation to its request pipeline, and reports them to the event trace
@@ -150,6 +152,26 @@ final class ObservedReplica implements EnsembleReplica {
         if (!process.apache().isOn()) {
             shipped.sessionFencingEnabled(previousEpoch);
         }
+    }
+
+    @Override
+    public Set<Integer> channelTypes() {
+        return shipped.channelTypes();
+    }
+
+    @Override
+    public void channelOpened(Set<Integer> types) {
+        shipped.channelOpened(types);
+    }
+
+    @Override
+    public void requestReceived(long learner, ChannelMessage request) {
+        shipped.requestReceived(learner, request);
+    }
+
+    @Override
+    public void responseReceived(ChannelMessage response) {
+        shipped.responseReceived(response);
     }
 
     @Override

@@ -17,6 +17,9 @@ import java.util.function.Consumer;
  * documented otherwise.
  */
 public interface EnsembleConsensus extends Consensus {
+    /** Identifies the leader itself as the recipient of {@link #sendResponse}. No learner has this id. */
+    long LOCAL = Long.MIN_VALUE;
+
     /**
      * Starts the consensus.
      *
@@ -49,6 +52,28 @@ public interface EnsembleConsensus extends Consensus {
 
     /** Reports a new or active session to the leader so that the session does not expire. Call only on a learner. */
     void touched(long sessionId, int timeoutMillis);
+
+    /**
+     * Sends a request to the leader's replica ({@link EnsembleReplica#requestReceived}). Call only on a learner, after
+     * {@link EnsembleReplica#sessionFencingEnabled}, with a lease request or a type from
+     * {@link EnsembleReplica#channelOpened}. The default supports only leases, through {@link #renewLeases}.
+     */
+    default void sendRequest(ChannelMessage request) {
+        renewLeases(LeaseMessages.sessions(request));
+    }
+
+    /**
+     * Responds to the oldest pending request of a learner or of {@link #LOCAL}. {@link EnsembleReplica#responseReceived}
+     * delivers the response once a quorum has confirmed, after this call, that this server still leads. Call only on
+     * the leader. The default supports only leases, through {@link #confirmLeases} and {@link #confirmLeasesFor}.
+     */
+    default void sendResponse(long learner, ChannelMessage response) {
+        if (learner == LOCAL) {
+            confirmLeases(LeaseMessages.refused(response));
+        } else {
+            confirmLeasesFor(learner, LeaseMessages.refused(response));
+        }
+    }
 
     /**
      * Requests that the leader renew the leases (time-limited permissions to serve a session) of these sessions and
@@ -145,7 +170,7 @@ public interface EnsembleConsensus extends Consensus {
     /**
      * Reports the end of a replica cycle (one batch of the replica's work), in which the replica may have called
      * {@link #propose}, {@link #forward}, {@link #sync}, {@link #syncFor}, {@link #revalidate}, {@link #revalidated},
-     * {@link #touched} or a lease method. The consensus may do the resulting work on the calling thread, which avoids
+     * {@link #touched} or a channel or lease method. The consensus may do the resulting work on the calling thread, which avoids
      * waking another thread. The consensus may call the replica during this method, including
      * {@link Replica#roleChanged}.
      *

@@ -3,6 +3,7 @@ package io.zookit.spi.consensus;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The callbacks through which an ensemble consensus drives the local server (the replica), in addition to those of
@@ -125,6 +126,27 @@ public interface EnsembleReplica extends Replica {
      * @param previousEpoch an earlier epoch; no transaction was committed in any epoch between it and the new epoch
      */
     default void sessionFencingEnabled(long previousEpoch) {}
+
+    /** Returns the types of {@link ChannelMessage} that this replica serves while it leads. The result never changes. */
+    default Set<Integer> channelTypes() {
+        return Set.of(LeaseMessages.TYPE);
+    }
+
+    /**
+     * Reports the request types, other than leases, that may be sent in the next role: those of the leader's
+     * {@link #channelTypes} that can reach it from here. Called directly before {@link #sessionFencingEnabled}.
+     */
+    default void channelOpened(Set<Integer> types) {}
+
+    /** Delivers a request to the leader, which must call {@link EnsembleConsensus#sendResponse} once for each, in order. */
+    default void requestReceived(long learner, ChannelMessage request) {
+        leasesRequested(learner, LeaseMessages.sessions(request));
+    }
+
+    /** Delivers the response to this server's oldest pending request. */
+    default void responseReceived(ChannelMessage response) {
+        leasesRenewed(LeaseMessages.refused(response));
+    }
 
     /**
      * Reports that a learner has called {@link EnsembleConsensus#renewLeases}. The replica responds with
