@@ -15,9 +15,6 @@ import java.util.Map;
  */
 final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiReadOperation.MultiRead> {
 
-    /** A longer response is built in pieces of this size. One growing array would need three times the memory. */
-    private static final int PIECE_BYTES = 64 << 10;
-
     private final Map<Integer, ReadOperation<PathRequest>> standard = Map.of(
             OpCode.EXISTS.code(), new ExistsOperation(),
             OpCode.GET_DATA.code(), new GetDataOperation(Extensions.NONE),
@@ -141,11 +138,7 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
     }
 
     private static ErrorCode serve(MultiRead request, ReadContext context, ExtensionWork work, JuteWriter reply) {
-        int piece = reply.size();
         for (Part part : request.parts()) {
-            if (reply.size() - piece >= PIECE_BYTES) {
-                reply.moveOut(piece);
-            }
             int start = reply.size();
             new MultiHeader(part.resultType(), false, ErrorCode.OK.code()).write(reply);
             ErrorCode error = part.serve(context, work, reply);
@@ -159,12 +152,6 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
         }
         MultiHeader.END.write(reply);
         return ErrorCode.OK;
-    }
-
-    @Override
-    public boolean buildsInPieces(MultiRead request) {
-        // The response to a single read of an extension can be large, and is built in one piece.
-        return request.parts().stream().allMatch(StandardPart.class::isInstance);
     }
 
     @Override

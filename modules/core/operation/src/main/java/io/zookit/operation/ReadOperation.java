@@ -53,9 +53,4 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
     default long readableBytes(R request, ReadContext context) {
         return answerBytes(request, context);
     }
-
-    /** Returns whether a multiRead needs no more memory to build its response than the response takes. */
-    default boolean buildsInPieces(R request) {
-        return false;
-    }
 }

@@ -69,9 +69,4 @@ public final class ReadRequest<B extends RequestBody> extends Request {
     public boolean endsConnectionAfter(ErrorCode result) {
         return operation.endsConnectionAfter(result);
     }
-
-    /** Returns the result of {@link ReadOperation#buildsInPieces}. */
-    public boolean buildsInPieces() {
-        return body != null && operation.buildsInPieces(body);
-    }
 }

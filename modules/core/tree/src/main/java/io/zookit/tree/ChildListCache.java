@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the encoded child names of the most recently listed znodes. An encoded list is never modified, so one array
+ * Caches the encoded child names of the most recently listed znodes. An encoded list is never modified, so it
  * can be sent to any number of clients. After a change, only the affected {@link ChildPage} is encoded again; the other
  * pages are copied from the previous list. The order of the names does not depend on the state of the cache.
  *
@@ -61,36 +61,40 @@ public final class ChildListCache {
 
     /**
      * A cached list. {@code names} holds the encoded names. {@code offsets} holds the offset of each page in that
-     * array, and the array's length as its last element.
+     * list, and the list's length as its last element.
      */
     private static final class Entry {
-        final byte[] names;
+        final byte[][] names;
         final int[] offsets;
 
-        Entry(byte[] names, int[] offsets) {
+        Entry(byte[][] names, int[] offsets) {
             this.names = names;
             this.offsets = offsets;
         }
 
+        long length() {
+            return offsets[offsets.length - 1];
+        }
+
         long heapBytes() {
-            return ENTRY_BYTES + (long) names.length + (long) Integer.BYTES * offsets.length;
+            return ENTRY_BYTES + length() + (long) Integer.BYTES * offsets.length;
         }
     }
 
     /**
      * Returns the names of a znode's children, in no particular order. Each name is a four-byte big-endian length
-     * followed by that many bytes of UTF-8. The caller must not modify the array.
+     * followed by that many bytes of UTF-8. A name may continue in the next array. The caller must not modify the
+     * arrays.
      */
-    public byte[] names(Znode node) {
+    public byte[][] names(Znode node) {
         ChildTable table = node.children();
         if (table == null) {
-            return new byte[0];
+            return new byte[0][];
         }
         if (table.size() < CHILDREN_MIN) {
-            byte[] list = allocate(table);
-            ByteBuffer names = ByteBuffer.wrap(list);
-            table.forEach(child -> encode(child, names));
-            return list;
+            EncodedNames names = new EncodedNames(table);
+            table.forEach(names::add);
+            return names.pieces();
         }
         Entry previous = entries.get(table);
         if (previous != null && isUnchanged(table)) {
@@ -103,7 +107,7 @@ public final class ChildListCache {
             bytes -= previous.heapBytes();
         }
         Entry current = build(table, previous);
-        builtBytes += current.names.length;
+        builtBytes += current.length();
         retain(table, current);
         return current.names;
     }
@@ -118,31 +122,20 @@ public final class ChildListCache {
     }
 
     private static Entry build(ChildTable table, @Nullable Entry previous) {
-        byte[] list = allocate(table);
-        ByteBuffer names = ByteBuffer.wrap(list);
+        EncodedNames names = new EncodedNames(table);
         int[] offsets = new int[table.pageCount() + 1];
         int index = 0;
         for (long position = 0; position < ChildTable.END; position = table.after(position)) {
             ChildPage page = table.page(position);
             if (previous == null || page.listIndex == ChildPage.CHANGED) {
-                page.forEach(child -> encode(child, names));
+                page.forEach(names::add);
             } else {
-                int from = previous.offsets[page.listIndex];
-                names.put(previous.names, from, previous.offsets[page.listIndex + 1] - from);
+names.copy(previous.names, previous.offsets[page.listIndex], previous.offsets[page.listIndex + 1]);
             }
             page.listIndex = index++;
             offsets[index] = names.position();
         }
-        return new Entry(list, offsets);
-    }
-
-    private static byte[] allocate(ChildTable table) {
-        return new byte[Math.toIntExact((long) Integer.BYTES * table.size() + table.nameBytes())];
-    }
-
-    private static void encode(Znode child, ByteBuffer names) {
-        int length = child.nameLength();
-        names.putInt(length).put(child.nameArray(), child.nameOffset(), length);
+        return new Entry(names.pieces(), offsets);
     }
 
     private void retain(ChildTable table, Entry entry) {

@@ -343,9 +343,8 @@ public final class Znode implements PendingZnode {
 
     /** Returns a new list of the children's names, in no particular order. */
     public List<String> childNames() {
-        List<String> names = new ArrayList<>(childCount());
-        children(names::add);
-        return names;
+        ChildTable table = children();
+        return table == null ? new ArrayList<>() : new ChildNames(table);
     }
 
     /** Returns the child table, or {@code null} if there are no children. */

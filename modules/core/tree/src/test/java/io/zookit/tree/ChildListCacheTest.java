@@ -1,5 +1,7 @@
 package io.zookit.tree;
 
+import java.util.Arrays;
+import java.io.ByteArrayOutputStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -25,9 +27,11 @@ class ChildListCacheTest extends DataTreeFixture {
         }
     }
 
-    private static List<String> decode(byte[] list) {
+    private static List<String> decode(byte[][] list) {
         List<String> names = new ArrayList<>();
-        ByteBuffer bytes = ByteBuffer.wrap(list);
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
+Arrays.stream(list).forEach(joined::writeBytes);
+ByteBuffer bytes = ByteBuffer.wrap(joined.toByteArray());
         while (bytes.hasRemaining()) {
             byte[] name = new byte[bytes.getInt()];
             bytes.get(name);
@@ -41,8 +45,8 @@ class ChildListCacheTest extends DataTreeFixture {
         ChildListCache cache = new ChildListCache(400, 1 << 20);
         createDirectory("/old", 100);
         createDirectory("/new", 100);
-        byte[] older = cache.names(tree.find("/old"));
-        byte[] newer = cache.names(tree.find("/new"));
+        byte[][] older = cache.names(tree.find("/old"));
+        byte[][] newer = cache.names(tree.find("/new"));
         long both = cache.bytes();
 
         cache.availableBytes(both - 1);
@@ -84,7 +88,7 @@ class ChildListCacheTest extends DataTreeFixture {
         ChildListCache cache = new ChildListCache(400, 1 << 20);
         createDirectory("/a", 1000);
         Znode node = tree.find("/a");
-        byte[] first = cache.names(node);
+        byte[][] first = cache.names(node);
         List<String> before = node.childNames();
         apply(++zxid, set("/a/child-1", 1));
         assertSame(first, cache.names(node));
@@ -95,7 +99,31 @@ class ChildListCacheTest extends DataTreeFixture {
         assertEquals(before, decode(first));
         assertEquals(1, cache.hits());
         assertEquals(2, cache.misses());
-        assertEquals(2L * first.length, cache.builtBytes());
+        assertEquals(2L * first[0].length, cache.builtBytes());
+    }
+
+    /** The lengths let an array end within a name, within a length field, and between two names. */
+    @ParameterizedTest
+    @CsvSource({"996, 600", "997, 600", "255994, 20", "600000, 3"})
+    void aLongListIsSplitIntoArrays(int nameLength, int children) {
+        ChildListCache cache = new ChildListCache(400, 100 << 20);
+        createDirectory("/a", 0);
+        for (int i = 0; i < children; i++) {
+            apply(++zxid, create("/a/" + (1000 + i) + "n".repeat(nameLength - 4), -1));
+            byte[][] list = cache.names(tree.find("/a"));
+            assertTrue(Arrays.stream(list).allMatch(piece -> piece.length <= EncodedNames.PIECE_BYTES));
+        }
+        assertEquals(tree.find("/a").childNames(), decode(cache.names(tree.find("/a"))));
+    }
+
+    @Test
+    void theListOfChildNamesCanBeModified() {
+        createDirectory("/a", 3);
+        List<String> names = tree.find("/a").childNames();
+        names.remove("child-1");
+        names.add("added");
+        names.sort(null);
+        assertEquals(List.of("added", "child-0", "child-2"), names);
     }
 
     @Test
@@ -113,8 +141,8 @@ class ChildListCacheTest extends DataTreeFixture {
     void theLeastRecentlyUsedListIsEvicted() {
         ChildListCache cache = new ChildListCache(2, 1 << 20);
         List.of("/a", "/b", "/c").forEach(path -> createDirectory(path, 20));
-        byte[] a = cache.names(tree.find("/a"));
-        byte[] b = cache.names(tree.find("/b"));
+        byte[][] a = cache.names(tree.find("/a"));
+        byte[][] b = cache.names(tree.find("/b"));
         cache.names(tree.find("/a"));
         cache.names(tree.find("/c"));
         assertSame(a, cache.names(tree.find("/a")));
@@ -129,7 +157,7 @@ class ChildListCacheTest extends DataTreeFixture {
         ChildListCache cache = new ChildListCache(400, 2000);
         createDirectory("/small", 20);
         createDirectory("/large", 1000);
-        byte[] small = cache.names(tree.find("/small"));
+        byte[][] small = cache.names(tree.find("/small"));
         assertEquals(1000, decode(cache.names(tree.find("/large"))).size());
         assertSame(small, cache.names(tree.find("/small")));
     }

@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes jute values to a growable array that is meant to be reused. Not thread-safe.
  *
- * <p>A writer can be configured not to copy large buffers. It then <em>shares</em> such a buffer: it keeps a reference
- * to the buffer and records the buffer's position in the output. The output of such a writer must be retrieved with
- * {@link #takeParts}.
+ * <p>A writer can be configured to keep a long output in <em>pieces</em>, so that it needs neither one large array nor a
+ * copy of a large buffer. The output of such a writer must be retrieved with {@link #takeParts}.
  */
 public final class JuteWriter {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -25,14 +24,19 @@ public final class JuteWriter {
     /** The replacement for an unpaired surrogate. */
     private static final char REPLACEMENT = '\ufffd';
 
+    /** A full array of at least this size becomes a piece instead of growing. */
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final int sharedBytesMin;
+
+    /** The output that precedes the content of {@link #bytes}. */
+    private List<Piece> pieces = List.of();
+
+    private int piecesSize;
     private byte[] bytes;
     private int size;
-    private @Nullable ArrayList<Shared> shared;
-    private long sharedBytes;
 
-    /** A shared buffer, and the position in the array at which it belongs. */
-    private record Shared(int position, byte[] source, int offset, int length) {}
+    private record Piece(byte[] source, int offset, int length) {}
 
     /** Receives the output as a sequence of parts. */
     @FunctionalInterface
@@ -40,7 +44,7 @@ public final class JuteWriter {
         /**
          * Receives the next part.
          *
-         * @param shared true if the array is a shared buffer, which never changes; otherwise the array is valid only
+         * @param shared true if the array never changes; otherwise the array is valid only
          *     during this call
          */
         void take(byte[] source, int offset, int length, boolean shared);
@@ -56,7 +60,7 @@ public final class JuteWriter {
     }
 
     /**
-     * Creates a writer that shares large buffers.
+     * Creates a writer that keeps a long output in pieces.
      *
      * @param initialBytes the initial capacity
      * @param sharedBytesMin the minimum length at which {@link #writeUnchanging} shares a buffer
@@ -66,17 +70,9 @@ public final class JuteWriter {
         this.sharedBytesMin = sharedBytesMin;
     }
 
-    /**
-     * Returns the number of bytes in the array, excluding shared buffers. The result can be used as a position for
-     * {@link #truncate} and {@link #insert}.
-     */
+    /** Returns the number of bytes written, which is also a position for {@link #truncate} and {@link #insert}. */
     public int size() {
-        return size;
-    }
-
-    /** Returns the number of bytes written, including shared buffers. */
-    public long length() {
-        return size + sharedBytes;
+        return piecesSize + size;
     }
 
     /** Returns the capacity of the array, which is the memory that the writer retains. */
@@ -84,80 +80,43 @@ public final class JuteWriter {
         return bytes.length;
     }
 
-    /** Discards everything after the first {@code size} bytes of the array. */
-    public void truncate(int size) {
-        this.size = size;
-        if (shared != null) {
-            forgetSharedAfter(shared, size);
+    /** Discards everything after a position. */
+    public void truncate(int position) {
+        Piece last = null;
+        while (piecesSize > position) {
+            last = pieces.remove(pieces.size() - 1);
+            piecesSize -= last.length();
         }
-    }
-
-    /**
-     * Discards the shared buffers after a position. A buffer at exactly that position is kept, because it belongs to
-     * the length prefix that precedes the position.
-     */
-    private void forgetSharedAfter(List<Shared> all, int position) {
-        int last = all.size() - 1;
-        while (last >= 0 && all.get(last).position() > position) {
-            sharedBytes -= all.remove(last--).length();
-        }
-    }
-
-    /**
-     * Turns the bytes after a position into shared buffers, so that the array need not grow. The output stays the same,
-     * but later positions become invalid. Has no effect on a writer that copies all buffers.
-     */
-    public void moveOut(int position) {
-        if (sharedBytesMin == Integer.MAX_VALUE) {
-            return;
-        }
-        if (shared == null) {
-            shared = new ArrayList<>();
-        }
-        int first = shared.size();
-        while (first > 0 && shared.get(first - 1).position() > position) {
-            first--;
-        }
-        List<Shared> later = List.copyOf(shared.subList(first, shared.size()));
-        shared.subList(first, shared.size()).clear();
-        int from = position;
-        for (Shared each : later) {
-            shareCopy(shared, position, from, each.position());
-            shared.add(new Shared(position, each.source(), each.offset(), each.length()));
-            from = each.position();
-        }
-        shareCopy(shared, position, from, size);
-        size = position;
-    }
-
-    private void shareCopy(List<Shared> all, int position, int from, int to) {
-        if (to > from) {
-            all.add(new Shared(position, Arrays.copyOfRange(bytes, from, to), 0, to - from));
-            sharedBytes += to - from;
+        if (last == null) {
+            size = position - piecesSize;
+        } else {
+            size = 0;
+            writeRaw(last.source(), last.offset(), position - piecesSize);
         }
     }
 
     /** Discards the content and keeps the capacity. */
     public void clear() {
         size = 0;
-        shared = null;
-        sharedBytes = 0;
+        pieces = List.of();
+        piecesSize = 0;
     }
 
     /** Passes the whole output to a consumer, in order. */
     public void takeParts(Parts consumer) {
-        int from = 0;
-        if (shared != null) {
-            for (Shared each : shared) {
-                if (each.position() > from) {
-                    consumer.take(bytes, from, each.position() - from, false);
-                }
-                consumer.take(each.source(), each.offset(), each.length(), true);
-                from = each.position();
+        takeParts(0, consumer);
+    }
+
+    private void takeParts(int position, Parts consumer) {
+        int skip = position;
+        for (Piece piece : pieces) {
+            if (skip < piece.length()) {
+                consumer.take(piece.source(), piece.offset() + skip, piece.length() - skip, true);
             }
+            skip = Math.max(0, skip - piece.length());
         }
-        if (size > from) {
-            consumer.take(bytes, from, size - from, false);
+        if (skip < size) {
+            consumer.take(bytes, skip, size - skip, false);
         }
     }
 
@@ -171,7 +130,7 @@ public final class JuteWriter {
         System.arraycopy(bytes, 0, target, offset, size);
     }
 
-    /** Returns a view of the output that is valid until the next write. Do not use it if a buffer was shared. */
+    /** Returns a view of the output that is valid until the next write. The output must not be in pieces. */
     public ByteBuffer toByteBuffer() {
         return ByteBuffer.wrap(bytes, 0, size);
     }
@@ -182,7 +141,7 @@ public final class JuteWriter {
      * @return the position to pass to {@link #endFrame}
      */
     public int beginFrame() {
-        int start = size;
+        int start = size();
         writeInt(0);
         return start;
     }
@@ -191,22 +150,16 @@ public final class JuteWriter {
      * Fills in the length prefix of the frame that starts at {@code start}.
      *
      * @return the length
-     * @throws ArithmeticException if the length does not fit in an int
      */
     public int endFrame(int start) {
-        int length = size - start - 4;
-        if (shared != null) {
-            length = Math.toIntExact(length + sharedAfter(shared, start));
+        int length = size() - start - 4;
+        byte[] target = bytes;
+        int offset = start - piecesSize;
+        for (int i = pieces.size() - 1; offset < 0; i--) {
+            target = pieces.get(i).source();
+            offset += pieces.get(i).length();
         }
-        INT.set(bytes, start, length);
-        return length;
-    }
-
-    private static long sharedAfter(List<Shared> all, int position) {
-        long length = 0;
-        for (int i = all.size() - 1; i >= 0 && all.get(i).position() > position; i--) {
-            length += all.get(i).length();
-        }
+        INT.set(target, offset, length);
         return length;
     }
 
@@ -242,23 +195,13 @@ public final class JuteWriter {
         size += length;
     }
 
-    /**
-     * Inserts the content of another writer at a position.
-     *
-     * @param position from 0 to {@link #size}
-     * @param earlier a writer without shared buffers
-     */
+    /** Inserts the content of another writer at a position. All frames must have been ended. */
     public void insert(int position, JuteWriter earlier) {
-        int length = earlier.size;
-        reserve(length);
-        System.arraycopy(bytes, position, bytes, position + length, size - position);
-        System.arraycopy(earlier.bytes, 0, bytes, position, length);
-        size += length;
-        if (shared != null) {
-            shared.replaceAll(each -> each.position() <= position
-                    ? each
-                    : new Shared(each.position() + length, each.source(), each.offset(), each.length()));
-        }
+        JuteWriter later = new JuteWriter(0, sharedBytesMin);
+        takeParts(position, later::writePart);
+        truncate(position);
+        earlier.takeParts(this::writePart);
+        later.takeParts(this::writePart);
     }
 
     /** Writes a length-prefixed buffer, or length -1 for {@code null}. */
@@ -282,28 +225,43 @@ public final class JuteWriter {
      */
     public void writeUnchanging(byte[] source, int offset, int length) {
         writeInt(length);
-        writeOrShare(source, offset, length);
+        writePart(source, offset, length, true);
     }
 
     /**
-     * Writes a vector whose elements are already encoded. The array must never change, because a large array is shared
-     * rather than copied.
+     * Writes a vector whose elements are already encoded, in consecutive arrays. The arrays must never change, because
+     * large ones are shared rather than copied.
      */
-    public void writeEncodedVector(int count, byte[] elements) {
+    public void writeEncodedVector(int count, byte[][] elements) {
         writeInt(count);
-        writeOrShare(elements, 0, elements.length);
+        for (byte[] part : elements) {
+            writePart(part, 0, part.length, true);
+        }
     }
 
-    private void writeOrShare(byte[] source, int offset, int length) {
-        if (length < sharedBytesMin) {
+    private void writePart(byte[] source, int offset, int length, boolean unchanging) {
+        if (unchanging && length >= sharedBytesMin) {
+            endPiece();
+            add(new Piece(source, offset, length));
+        } else {
             writeRaw(source, offset, length);
-            return;
         }
-        if (shared == null) {
-            shared = new ArrayList<>(1);
+    }
+
+    /** Moves the content of the array to a piece. */
+    private void endPiece() {
+        if (size > 0) {
+            add(new Piece(Arrays.copyOf(bytes, size), 0, size));
+            size = 0;
         }
-        shared.add(new Shared(size, source, offset, length));
-        sharedBytes += length;
+    }
+
+    private void add(Piece piece) {
+        if (pieces.isEmpty()) {
+            pieces = new ArrayList<>();
+        }
+        pieces.add(piece);
+        piecesSize = Math.addExact(piecesSize, piece.length());
     }
 
     /**
@@ -393,6 +351,14 @@ public final class JuteWriter {
     }
 
     private void grow(int count) {
+        if (sharedBytesMin != Integer.MAX_VALUE && size >= PIECE_BYTES) {
+            endPiece();
+            // One long value must not make all later pieces as long.
+            if (count > bytes.length || bytes.length > 4 * PIECE_BYTES) {
+                bytes = new byte[Math.max(count, 2 * PIECE_BYTES)];
+            }
+            return;
+        }
         int doubled = (int) Math.min(Integer.MAX_VALUE - 8L, 2L * bytes.length);
         bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), doubled));
     }

@@ -1,5 +1,6 @@
 package io.zookit.wire;
 
+import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -77,18 +78,52 @@ class JuteTest {
                 each.insert(frame, earlier);
             }
         }
-        assertEquals(writer.size(), sharing.length());
+        assertEquals(writer.size(), sharing.size());
         JuteWriter taken = new JuteWriter(1);
         List<byte[]> shared = new ArrayList<>();
         sharing.takeParts((bytes, offset, length, unchanging) -> {
             taken.writeRaw(bytes, offset, length);
-            if (unchanging) {
+            if (unchanging && bytes == source) {
                 shared.add(bytes);
             }
         });
         assertArrayEquals(writer.toByteArray(), taken.toByteArray());
         assertEquals(6, shared.size());
-        shared.forEach(each -> assertSame(source, each));
+    }
+
+    @Test
+    void aLongOutputInPiecesEqualsTheOutputInOneArray() {
+        JuteWriter pieces = new JuteWriter(16, 32 << 10);
+        byte[] source = new byte[60_000];
+        new Random(1).nextBytes(source);
+        for (JuteWriter each : List.of(writer, pieces)) {
+            Random random = new Random(2);
+            for (int frames = 0; frames < 20; frames++) {
+                int frame = each.beginFrame();
+                int mark = each.size();
+                for (int i = random.nextInt(200); i > 0; i--) {
+                    int length = random.nextInt(random.nextBoolean() ? 10 : source.length - 1);
+                    switch (random.nextInt(10)) {
+                        case 0 -> each.truncate(mark);
+                        case 1 -> mark = each.size();
+                        case 2 -> each.writeUnchanging(source, 1, length);
+                        case 3 -> each.writeString("n".repeat(length));
+                        default -> each.writeBuffer(source, 0, length);
+                    }
+                }
+                each.endFrame(frame);
+                JuteWriter earlier = new JuteWriter(0, 4);
+                earlier.writeUnchanging(source, 0, random.nextInt(source.length));
+                each.insert(frame, earlier);
+            }
+        }
+        JuteWriter taken = new JuteWriter(1);
+        pieces.takeParts((bytes, offset, length, unchanging) -> {
+            assertTrue(bytes.length < 512 << 10, "no piece needs a heap region of its own");
+            taken.writeRaw(bytes, offset, length);
+        });
+        assertTrue(taken.size() > 4 << 20);
+        assertArrayEquals(writer.toByteArray(), taken.toByteArray());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.zookit.protocol.keeper;
 
+import java.util.BitSet;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
@@ -54,22 +55,23 @@ record FilteredList(String path, boolean watch, byte filter, boolean detailed, b
         }
         List<String> names = parent.childNames();
         List<ZnodeView> children = new ArrayList<>();
+        BitSet selected = new BitSet();
+        selected.set(0, names.size());
         if (filter != ALL || withStat || withData) {
-            List<String> selected = new ArrayList<>();
-            for (String name : names) {
-                ZnodeView child = Objects.requireNonNull(tree.find(ZnodePath.child(path, name)));
+            for (int i = 0; i < names.size(); i++) {
+                ZnodeView child = Objects.requireNonNull(tree.find(ZnodePath.child(path, names.get(i))));
                 if (!child.allows(Permissions.READ)) {
                     return ErrorCode.NO_AUTH;
                 }
-                if (filter == ALL || (filter == EPHEMERAL) == (child.stat().ephemeralOwner() != 0)) {
-                    selected.add(name);
+                if (filter != ALL && (filter == EPHEMERAL) != (child.stat().ephemeralOwner() != 0)) {
+                    selected.clear(i);
+                } else if (withStat || withData) {
                     children.add(child);
                 }
             }
-            names = selected;
         }
-        response.writeInt(names.size());
-        names.forEach(response::writeString);
+        response.writeInt(selected.cardinality());
+        selected.stream().forEach(index -> response.writeString(names.get(index)));
         response.writeStat(parent.stat());
         if (detailed) {
             writeVector(withStat ? children : List.of(), response, child -> response.writeStat(child.stat()));

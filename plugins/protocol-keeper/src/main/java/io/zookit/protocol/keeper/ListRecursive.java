@@ -1,5 +1,8 @@
 package io.zookit.protocol.keeper;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
@@ -31,24 +34,33 @@ record ListRecursive(String path, long limit) implements ExtendedRead {
         if (!top.allows(Permissions.READ)) {
             return ErrorCode.NO_AUTH;
         }
-        List<String> paths = new ArrayList<>();
-        addChildren(tree, path, top, paths);
-        for (int i = 0; i < paths.size() && paths.size() < limit; i++) {
-            addChildren(tree, paths.get(i), Objects.requireNonNull(tree.find(paths.get(i))), paths);
+        List<Descendant> found = new ArrayList<>();
+        addChildren(tree, null, found);
+        for (int i = 0; i < found.size() && found.size() < limit; i++) {
+            addChildren(tree, found.get(i), found);
         }
-        response.writeInt(paths.size());
-        paths.forEach(response::writeString);
+        response.writeInt(found.size());
+        found.forEach(each -> response.writeString(pathOf(each)));
         return ErrorCode.OK;
     }
 
-    private void addChildren(ReadView tree, String parentPath, ZnodeView parent, List<String> paths) {
-        for (String name : parent.childNames()) {
-            if (paths.size() >= limit) {
-                return;
-            }
-            String child = ZnodePath.child(parentPath, name);
-            if (Objects.requireNonNull(tree.find(child)).allows(Permissions.READ)) {
-                paths.add(child);
+    /** Identifies a znode without its path, because the paths of a subtree can take far more memory than the subtree. */
+    private record Descendant(@Nullable Descendant parent, List<String> siblings, int index) {}
+
+    private String pathOf(@Nullable Descendant znode) {
+        Deque<String> names = new ArrayDeque<>();
+        for (Descendant each = znode; each != null; each = each.parent()) {
+            names.push(each.siblings().get(each.index()));
+        }
+        return names.isEmpty() ? path : ZnodePath.child(path, String.join("/", names));
+    }
+
+    private void addChildren(ReadView tree, @Nullable Descendant parent, List<Descendant> found) {
+        String parentPath = pathOf(parent);
+        List<String> names = Objects.requireNonNull(tree.find(parentPath)).childNames();
+        for (int i = 0; i < names.size() && found.size() < limit; i++) {
+            if (Objects.requireNonNull(tree.find(ZnodePath.child(parentPath, names.get(i)))).allows(Permissions.READ)) {
+                found.add(new Descendant(parent, names, i));
             }
         }
     }

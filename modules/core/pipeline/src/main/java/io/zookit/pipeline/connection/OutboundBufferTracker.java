@@ -99,7 +99,7 @@ public final class OutboundBufferTracker {
             return;
         }
         UnreadOutput known = refresh(connection);
-        if (known == null && writer.length() <= LARGE_BYTES) {
+        if (known == null && writer.size() <= LARGE_BYTES) {
             connection.transport().send(writer.toByteBuffer());
             if (connection.transport().pendingBytes() > LARGE_BYTES) {
                 track(connection);

@@ -51,7 +51,7 @@ public final class ReplyStage {
      * Watch events triggered while a response is being written. They are inserted into the output ahead of that
      * response.
      */
-    private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES);
+    private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
 
     private @Nullable ClientConnection replying;
 
@@ -106,7 +106,7 @@ public final class ReplyStage {
             writer.insert(frame, eventsBeforeReply);
             eventsBeforeReply.clear();
             if (eventsBeforeReply.capacity() > WRITER_BYTES_KEPT) {
-                eventsBeforeReply = new JuteWriter(WRITER_BYTES);
+                eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
             }
         }
         written(connection, writer);
@@ -238,7 +238,7 @@ public final class ReplyStage {
     private void written(ClientConnection connection, JuteWriter writer) {
         connection.statistics().countSent();
         // Send a large buffer immediately, so that it is counted as unread before the next request is processed.
-        if (writer.length() > OutboundBufferTracker.LARGE_BYTES) {
+        if (writer.size() > OutboundBufferTracker.LARGE_BYTES) {
             send(connection, writer);
             writer.clear();
         }

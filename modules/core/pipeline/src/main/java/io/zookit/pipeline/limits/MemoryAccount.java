@@ -258,10 +258,10 @@ public final class MemoryAccount {
     /**
      * Returns the size of the largest response.
      *
-     * @param copied whether the response is copied, which takes up to three times its size while it is built
+     * @param divisible whether the client can split the request, in which case the limit for all output applies
      */
-    public long responseBytesMax(boolean copied) {
-        return Math.min(RESPONSE_BYTES_MAX, copied ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 2));
+    public long responseBytesMax(boolean divisible) {
+        return Math.min(RESPONSE_BYTES_MAX, divisible ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 2));
     }
 
     /**

@@ -299,12 +299,12 @@ public final class ResponseSequencer {
                 replies.reply(connection, request.xid(), zxid, readResult);
             } else {
                 replies.reply(connection, request.xid(), zxid, writer -> {
-                    long before = writer.length();
+                    long before = writer.size();
                     ErrorCode error = request.answer(context, writer);
                     RequestBody body = request.body();
                     String path = body == null ? null : body.znode();
                     if (error == ErrorCode.OK && path != null) {
-                        statistics.countRead(path, writer.length() - before);
+                        statistics.countRead(path, writer.size() - before);
                     }
                     readResult = error;
                     return error;
@@ -329,7 +329,7 @@ public final class ResponseSequencer {
         ErrorCode allowed = multi ? limits.mayMultiRead(body.requests().size(), bytes, connection) : ErrorCode.OK;
         if (allowed != ErrorCode.OK
                 || bytes <= OutboundBufferTracker.LARGE_BYTES
-                || bytes <= memory.responseBytesMax(multi && !request.buildsInPieces())) {
+                || bytes <= memory.responseBytesMax(multi && !connection.usesExtendedMultiRead())) {
             return allowed;
         }
         limits.listener()
