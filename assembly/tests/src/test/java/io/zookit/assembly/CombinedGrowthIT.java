@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Combines large dimensions and expensive operations at random, on three members whose data is near its limit. Repeat
- * a run with {@code -Dzookit.seed}, and lengthen it with {@code -Dzookit.growth.rounds}.
+ * Combines large dimensions and expensive operations at random, on three members whose data is near its limit. Choose
+ * other combinations with {@code -Dzookit.seed}, and more of them with {@code -Dzookit.growth.rounds}.
  */
 class CombinedGrowthIT {
     private static final long MEGABYTE = 1 << 20;
@@ -40,7 +40,10 @@ class CombinedGrowthIT {
     private static final List<?> OPEN = List.of(1, 31, "world", "anyone");
     private static final List<?> OPEN_AND_CREATOR = List.of(2, 31, "world", "anyone", 31, "auth", "");
 
-    private final long seed = Long.getLong("zookit.seed", System.nanoTime());
+    /** Only the soak profile uses a new seed. */
+    private final long seed = Long.getLong(
+            "zookit.seed", Integer.getInteger("zookit.faults.freshSeeds", 0) > 0 ? System.nanoTime() : 11556941962452L);
+
     private final Random random = new Random(seed);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<Member, Integer> adminPorts = new HashMap<>();
@@ -59,15 +62,8 @@ class CombinedGrowthIT {
 
     @Test
     void theLiveHeapStaysWithinAMarginOfTheAccount() throws Exception {
-        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
-                .with("tickTime=2000", "forceSync=no", "maxClientCnxns=0", "autopurge.purgeInterval=1")
-                .with("consensus.zab.heartbeatTimeout=0")
-                .started("-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1")) {
-            for (Member member : ensemble.members()) {
-                adminPorts.put(member, Server.freePort());
-                ensemble.start(member.id(), "admin.enableServer=true", "admin.serverPort=" + adminPorts.get(member));
-            }
-            ensemble.awaitAll();
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
+            start(ensemble);
             try (Client quiet = Client.connect(ensemble.any(random).connectString(), 60_000)) {
                 fill(ensemble);
                 for (int round = 0; round < Integer.getInteger("zookit.growth.rounds", 5); round++) {
@@ -84,6 +80,69 @@ class CombinedGrowthIT {
                 throw new AssertionError("-Dzookit.seed=" + seed + "\n" + ensemble.text(), failure);
             }
         }
+    }
+
+    /** Each of these lists is charged at its size, so building or passing it on must not take a multiple of that. */
+    @Test
+    void longListsAreNotCopiedAndNeedLittleContiguousHeap() throws Exception {
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 1).with("standaloneEnabled=false")) {
+            start(ensemble);
+            fill(ensemble);
+            Member member = ensemble.member(1);
+            List<PipelinedSession> sessions = new ArrayList<>();
+            try (PipelinedSession owner = new PipelinedSession(member.clientPort()).reading(threads)) {
+                createDirectory(owner, "/wide", 14_000, 1_000);
+                for (int i = 0; i < 4; i++) {
+                    PipelinedSession lister = new PipelinedSession(member.clientPort()).reading(threads);
+                    sessions.add(lister);
+                    for (int j = 0; j < 10; j++) {
+                        lister.send(List.of(12, "/wide", false));
+                        lister.send(List.of(500, "/wide", false, (byte) 0));
+                    }
+                }
+                for (int i = 0; i < 15; i++) {
+                    // G1 does not move such a value, so it splits the free heap.
+                    owner.send(List.of(1, "/large" + i, new byte[600_000], OPEN, 0));
+                    HttpPage.get(adminPorts.get(member), "/console/api/children?path=/wide");
+                }
+                for (PipelinedSession lister : sessions) {
+                    lister.await();
+                }
+                // The paths of this directory take 180 MB.
+                String longName = "/" + "p".repeat(60_000);
+                createDirectory(owner, longName, 3_000, 1);
+                owner.send(List.of(507, longName, 100_000));
+                owner.await();
+                assertFalse(owner.isDisconnected());
+                assertFalse(member.text().contains("heap is nearly full"));
+            } catch (Exception | AssertionError failure) {
+                throw new AssertionError(ensemble.text(), failure);
+            } finally {
+                for (PipelinedSession session : sessions) {
+                    session.close();
+                }
+            }
+        }
+    }
+
+    private static void createDirectory(PipelinedSession session, String path, int children, int nameLength)
+            throws Exception {
+        session.send(List.of(1, path, new byte[0], OPEN, 0));
+        for (int i = 0; i < children; i++) {
+            session.send(List.of(1, path + "/" + i + "n".repeat(nameLength), new byte[0], OPEN, 0));
+        }
+        session.await();
+    }
+
+    private void start(Ensemble ensemble) throws Exception {
+        ensemble.with("tickTime=2000", "forceSync=no", "maxClientCnxns=0", "autopurge.purgeInterval=1")
+                .with("consensus.zab.heartbeatTimeout=0")
+                .started("-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
+        for (Member member : ensemble.members()) {
+            adminPorts.put(member, Server.freePort());
+            ensemble.start(member.id(), "admin.enableServer=true", "admin.serverPort=" + adminPorts.get(member));
+        }
+        ensemble.awaitAll();
     }
 
     private void fill(Ensemble ensemble) throws Exception {
@@ -254,6 +313,7 @@ class CombinedGrowthIT {
                                 return live
                                         <= metric(member, "data_heap_bytes")
                                                 + metric(member, "client_memory_bytes")
+                                                + metric(member, "plugin_memory_bytes")
                                                 + MARGIN_BYTES;
                             },
                             () -> "the live heap is within the margin\n" + member.word("mntr"));

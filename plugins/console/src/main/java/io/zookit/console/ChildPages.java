@@ -113,7 +113,7 @@ final class ChildPages {
 
     private Names read(Key key) {
         JuteReader response = key.visitor().znodes().execute(ZnodeRequest.read(OpCode.GET_CHILDREN2, key.path()));
-        String[] all = Znodes.childNames(response, key.path()).toArray(String[]::new);
+        String[] all = key.visitor().znodes().childNames(response, key.path()).toArray(String[]::new);
         Arrays.sort(all);
         Names read = new Names(all, response.readStat().pzxid());
         keep(key, read);
@@ -132,6 +132,16 @@ final class ChildPages {
             bytes -= Objects.requireNonNull(oldest.next()).bytes;
             oldest.remove();
         }
+    }
+
+    synchronized long heldBytes() {
+        return bytes;
+    }
+
+    /** Evicts all lists. */
+    synchronized void clear() {
+        kept.clear();
+        bytes = 0;
     }
 
     /** Evicts the lists cached for a visitor. */

@@ -36,6 +36,7 @@ final class ConsolePages implements AutoCloseable {
             "no-referrer");
 
     private final OwnPage page;
+    private final SessionCache kept;
     private final WebSessions visitors;
     private final QueryHandler questions;
     private final UpdateHandler changes;
@@ -55,7 +56,7 @@ final class ConsolePages implements AutoCloseable {
             ServerClock clock,
             ThreadFactory threads) {
         this.page = page;
-        SessionCache kept = new SessionCache();
+        this.kept = new SessionCache(server::state);
         this.visitors = new WebSessions(server, users, writes, clock, kept, threads);
         BulkPermit bulk = new BulkPermit();
         ZnodeHistory history = new ZnodeHistory(server);
@@ -69,6 +70,7 @@ final class ConsolePages implements AutoCloseable {
     }
 
     PageAnswer answer(PageRequest request) {
+        kept.requestStarted();
         try {
             return secured(found(request));
         } catch (RefusedException refused) {
@@ -82,6 +84,8 @@ final class ConsolePages implements AutoCloseable {
                     ResponseLimits.abbreviate(tooLarge.subject()) + " exceed the console's limit; use zkCli.sh"));
         } catch (ServerBusyException busy) {
             return secured(failure(RefusedException.UNAVAILABLE, busy.getMessage()));
+        } finally {
+            kept.requestEnded();
         }
     }
 

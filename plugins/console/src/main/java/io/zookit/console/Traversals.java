@@ -65,14 +65,18 @@ final class Traversals {
 
     /** Evicts the least recently used traversals, but never the most recent one. */
     private void evictOldest() {
-        long bytes = last.values().stream()
-                .mapToLong(running -> running.traversal().heldBytes())
-                .sum();
+        long bytes = heldBytes();
         Iterator<Running> oldest = last.values().iterator();
         while (last.size() > TRAVERSALS_MAX || (last.size() > 1 && bytes > ResponseLimits.BUFFER_BYTES)) {
             bytes -= oldest.next().traversal().heldBytes();
             oldest.remove();
         }
+    }
+
+    synchronized long heldBytes() {
+        return last.values().stream()
+                .mapToLong(running -> running.traversal().heldBytes())
+                .sum();
     }
 
     private synchronized void discard(WebSession visitor, Running running) {

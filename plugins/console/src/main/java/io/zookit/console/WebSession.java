@@ -30,7 +30,7 @@ final class WebSession implements AutoCloseable {
         this.writes = writes;
         this.kept = kept;
         byte[] secret = credentials == null ? null : credentials.getBytes(StandardCharsets.UTF_8);
-        this.znodes = new Znodes(server, client, secret, () -> kept.rests(this));
+        this.znodes = new Znodes(server, client, secret, kept::admits, () -> kept.rests(this));
     }
 
     @Nullable

@@ -13,6 +13,7 @@ import io.zookit.subtree.ZnodeSession;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,12 @@ final class Znodes implements AutoCloseable {
      *
      * @param peer the client's address and certificates
      * @param credentials {@code user:password}, or {@code null} for an anonymous client
+     * @param memory decides whether a call may hold a number of bytes
      * @param rests called when an idle session ends; must not block
      */
-    Znodes(WatchedServer server, PeerFacts peer, byte @Nullable [] credentials, Runnable rests) {
-        this.client = new InProcessClient(server, peer, "digest", credentials, ResponseLimits.BUFFER_BYTES, rests);
+    Znodes(WatchedServer server, PeerFacts peer, byte @Nullable [] credentials, LongPredicate memory, Runnable rests) {
+        this.client =
+                new InProcessClient(server, peer, "digest", credentials, ResponseLimits.BUFFER_BYTES, memory, rests);
     }
 
     ZnodeSession session() {
@@ -51,8 +54,8 @@ final class Znodes implements AutoCloseable {
     }
 
     /** Decodes a list of children within the memory limit. */
-    static List<String> childNames(JuteReader body, String path) {
-        return InProcessClient.childNames(body, path, ResponseLimits.BUFFER_BYTES);
+    List<String> childNames(JuteReader body, String path) {
+        return client.childNames(body, path);
     }
 
     /** Returns the stats of several znodes in the given order, with {@code null} for a deleted znode. */

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -94,14 +95,15 @@ class LoginTest {
         CountDownLatch later = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
         Users users = new Users(List.of(ConsoleServer.ANN), "SHA1");
-        WebSessions visitors = new WebSessions(new Starting(), users, false, clock, new SessionCache(), work -> {
-            Thread thread = new Thread(() -> {
-                await(later);
-                work.run();
-            });
-            threads.add(thread);
-            return thread;
-        });
+        WebSessions visitors =
+                new WebSessions(new Starting(), users, false, clock, new SessionCache(Optional::empty), work -> {
+                    Thread thread = new Thread(() -> {
+                        await(later);
+                        work.run();
+                    });
+                    threads.add(thread);
+                    return thread;
+                });
         assertEquals(IdleSessionReaper.NO_VISITOR, visitors.forgetAbsent());
         InetSocketAddress address = new InetSocketAddress(Browser.ELSEWHERE, 1);
         PageRequest login = new PageRequest(

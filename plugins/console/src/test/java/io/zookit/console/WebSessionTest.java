@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A visitor whose server lets go of everyone at the first request. */
@@ -23,7 +24,7 @@ class WebSessionTest {
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 1);
     private static final PeerFacts CLIENT = new PeerFacts(ADDRESS, ADDRESS, List.of());
 
-    private final SessionCache kept = new SessionCache();
+    private final SessionCache kept = new SessionCache(Optional::empty);
     private final Traversals searches = kept.searches();
     private int connections;
 

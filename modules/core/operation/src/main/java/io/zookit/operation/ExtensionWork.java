@@ -2,6 +2,7 @@ package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.tree.DataTree;
+import io.zookit.tree.HeapLayout;
 
 /**
  * Limits the work that protocol extensions may do for one request. Work is counted in units: one for each znode lookup,
@@ -14,6 +15,11 @@ final class ExtensionWork {
 
     private static final int BYTES_PER_UNIT = 64;
 
+    /** Long paths count up to this multiple of the tree's heap. Below a long name, they can be far larger than that. */
+    private static final int PATH_EXPANSION_MAX = 4;
+
+    private static final int DECODED_NAME_BYTES_MAX = 8 << 20;
+
     private long unitsLeft = UNITS_MAX;
     private boolean listed;
 
@@ -23,7 +29,8 @@ final class ExtensionWork {
      */
     static ExtensionWork forRead(DataTree tree) {
         ExtensionWork work = new ExtensionWork();
-        work.unitsLeft = Math.max(UNITS_MAX, 2 * (tree.nodeCount() + tree.approximateDataBytes() / BYTES_PER_UNIT));
+        long bytes = Math.min(tree.approximateDataBytes(), PATH_EXPANSION_MAX * tree.heapBytes(HeapLayout.COMPACT));
+        work.unitsLeft = Math.max(UNITS_MAX, 2 * (tree.nodeCount() + bytes / BYTES_PER_UNIT));
         return work;
     }
 
@@ -40,6 +47,13 @@ final class ExtensionWork {
     void spend(long items, long bytes) {
         unitsLeft -= items + bytes / BYTES_PER_UNIT;
         if (unitsLeft < 0) {
+            throw new Exceeded();
+        }
+    }
+
+    /** Checks the size of a list of names that is about to be copied as a whole. */
+    void decode(long nameBytes) {
+        if (nameBytes > DECODED_NAME_BYTES_MAX) {
             throw new Exceeded();
         }
     }

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Adapts the pipeline to the consensus of an ensemble. Passes transactions to the log ring and all other events to the
@@ -40,6 +42,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
+    /** The size of the received transactions at which a learner stops reading until the state thread has charged them. */
+    private static final int UNCHARGED_BYTES_MAX = 16 << 20;
+
     private final Storage storage;
     private final StateTaskQueue tasks;
     private final StateExecutor executor;
@@ -75,6 +80,10 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     /** The number of transactions that {@link #logDeferred} has delivered and {@link #log} has not received yet. */
     private int deferred;
+
+    // The total size of the transactions from leaders, and the part that the state thread has taken.
+    private long receivedBytes;
+    private final AtomicLong takenBytes = new AtomicLong();
 
     private volatile boolean closed;
 
@@ -164,12 +173,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
             AtomicBoolean ended = new AtomicBoolean();
             tasks.addAndSchedule(() -> roles.end(committed, logged, () -> ended.set(true)));
             snapshots.suspend();
-            while (!ended.get() && !closed) {
-                if (executor.isStateThread()) {
-                    tasks.drain();
-                } else {
-                    workers.pause();
-                }
+            awaitStateThread(ended::get);
+        }
+    }
+
+    private void awaitStateThread(BooleanSupplier done) {
+        while (!done.getAsBoolean() && !closed) {
+            if (executor.isStateThread()) {
+                tasks.drain();
+            } else {
+                workers.pause();
             }
         }
     }
@@ -183,7 +196,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     private void received(long zxid, byte[] record) {
         loggedZxid = zxid;
         if (role != Role.LEADING) {
-            tasks.add(() -> forwarder.logged(zxid, record));
+            long before = receivedBytes;
+            if (before - takenBytes.get() > UNCHARGED_BYTES_MAX) {
+                executor.schedule();
+                awaitStateThread(() -> takenBytes.get() == before);
+            }
+            receivedBytes += record.length;
+            tasks.add(() -> {
+                takenBytes.setRelease(before + record.length);
+                forwarder.logged(zxid, record);
+            });
         }
     }
 

@@ -15,6 +15,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.HistoryAccess;
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.spi.metrics.StateAccess;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.HistoryException.Reason;
@@ -153,7 +154,7 @@ final class ServerHistory implements HistoryAccess {
         Moment before = moment(parameters, "before");
         long pauseMillis = pauseMillis(parameters);
         try (InProcessClient session =
-                new InProcessClient(server, client, scheme, credentials, heapBytesMax, () -> {})) {
+                new InProcessClient(server, client, scheme, credentials, heapBytesMax, bytes -> true, () -> {})) {
             long appliedZxid = session.sync();
             return query((history, fields) -> {
                 // A member has logged all earlier epochs before it serves in a new one, whose first zxid is not logged.
@@ -246,9 +247,13 @@ final class ServerHistory implements HistoryAccess {
             Thread.currentThread().interrupt();
             throw new ServerBusyException("the calling thread was interrupted");
         }
+        // A query is never refused for lack of memory, because it may be needed to recover data.
+        Optional<StateAccess> state = server.state();
+        state.ifPresent(account -> account.chargeMemory(heapBytesMax));
         try {
             return work.get();
         } finally {
+            state.ifPresent(account -> account.chargeMemory(-heapBytesMax));
             running.release();
         }
     }

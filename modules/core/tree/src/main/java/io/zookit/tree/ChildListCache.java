@@ -1,6 +1,5 @@
 package io.zookit.tree;
 
-import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -130,7 +129,7 @@ public final class ChildListCache {
             if (previous == null || page.listIndex == ChildPage.CHANGED) {
                 page.forEach(names::add);
             } else {
-names.copy(previous.names, previous.offsets[page.listIndex], previous.offsets[page.listIndex + 1]);
+                names.copy(previous.names, previous.offsets[page.listIndex], previous.offsets[page.listIndex + 1]);
             }
             page.listIndex = index++;
             offsets[index] = names.position();

@@ -1,16 +1,16 @@
 package io.zookit.tree;
 
-import java.util.Arrays;
-import java.io.ByteArrayOutputStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Txn;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class ChildListCacheTest extends DataTreeFixture {
     private static List<String> decode(byte[][] list) {
         List<String> names = new ArrayList<>();
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
-Arrays.stream(list).forEach(joined::writeBytes);
-ByteBuffer bytes = ByteBuffer.wrap(joined.toByteArray());
+        Arrays.stream(list).forEach(joined::writeBytes);
+        ByteBuffer bytes = ByteBuffer.wrap(joined.toByteArray());
         while (bytes.hasRemaining()) {
             byte[] name = new byte[bytes.getInt()];
             bytes.get(name);

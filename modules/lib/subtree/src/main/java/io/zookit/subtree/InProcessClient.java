@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
 
     private final Supplier<InProcessSession> opener;
     private final long responseBytesMax;
+    private final LongPredicate memory;
 
     // Guarded by this.
     private @Nullable InProcessSession session;
@@ -45,6 +47,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
      * @param peer the address and certificates of the user
      * @param credentials the credentials for the scheme, or {@code null} for an anonymous client
      * @param responseBytesMax the memory for the responses of one call
+     * @param memory receives the total heap that a call is about to hold, and returns whether it may; must not block
      * @param ended called when a session ends; must not block
      */
     public InProcessClient(
@@ -53,14 +56,16 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
             String scheme,
             byte @Nullable [] credentials,
             long responseBytesMax,
+            LongPredicate memory,
             Runnable ended) {
+        this.memory = memory;
         this.opener = () -> InProcessSession.open(server, peer, ended, scheme, credentials);
         this.responseBytesMax = responseBytesMax;
     }
 
     /** Sends a request, and returns its response even if that is an error. */
     public Response attempt(ZnodeRequest request) {
-        Response response = await(send(request, new AtomicLong(responseBytesMax)));
+        Response response = await(send(request, newBudget()));
         if (response.error() == Response.TOO_LARGE) {
             throw new MemoryLimitException("the children or data of " + request.path(), responseBytesMax);
         }
@@ -72,7 +77,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
      * budget is discarded, and is requested again individually when the iteration reaches it.
      */
     public Iterable<Response> sendAll(OpCode operation, List<String> paths) {
-        AtomicLong budget = new AtomicLong(responseBytesMax);
+        LongPredicate budget = newBudget();
         List<CompletableFuture<Response>> responses = paths.stream()
                 .map(path -> send(ZnodeRequest.read(operation, path), budget))
                 .toList();
@@ -86,10 +91,19 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
                 .iterator();
     }
 
+    private LongPredicate newBudget() {
+        AtomicLong used = new AtomicLong();
+        return length -> {
+            long total = used.addAndGet(length);
+            return total <= responseBytesMax && memory.test(total);
+        };
+    }
+
     /** Decodes a list of children, whose names may take twice the memory of a response. */
-    public static List<String> childNames(JuteReader body, String path, long responseBytesMax) {
+    public List<String> childNames(JuteReader body, String path) {
         int count = body.readInt();
-        if ((long) count * NAME_BYTES + body.remaining() > 2 * responseBytesMax) {
+        long bytes = (long) count * NAME_BYTES + body.remaining();
+        if (bytes > 2 * responseBytesMax || !memory.test(bytes + body.remaining())) {
             throw new MemoryLimitException("the " + count + " children of " + path, 2 * responseBytesMax);
         }
         List<String> names = new ArrayList<>(count);
@@ -116,7 +130,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
 
     @Override
     public Iterator<Reply<List<String>>> children(List<String> paths) {
-        return read(OpCode.GET_CHILDREN, paths, (body, path) -> childNames(body, path, responseBytesMax));
+        return read(OpCode.GET_CHILDREN, paths, this::childNames);
     }
 
     private <T> Iterator<Reply<T>> read(
@@ -135,7 +149,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
     public List<ErrorCode> execute(List<List<Write>> transactions) {
         // The size of a write bounds the size of its response.
         List<CompletableFuture<Response>> sent = transactions.stream()
-                .map(each -> send(ZnodeRequest.of(each), new AtomicLong(Long.MAX_VALUE)))
+                .map(each -> send(ZnodeRequest.of(each), length -> true))
                 .toList();
         List<ErrorCode> errors = new ArrayList<>();
         for (int i = 0; i < sent.size(); i++) {
@@ -154,7 +168,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
         return response.zxid();
     }
 
-    private CompletableFuture<Response> send(ZnodeRequest request, AtomicLong budget) {
+    private CompletableFuture<Response> send(ZnodeRequest request, LongPredicate budget) {
         return session().sendRequest(request.operation(), request.body(), budget);
     }
 

@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +44,11 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     /** The bytes of a discarded response that have not arrived yet. Used only by the transport's thread. */
     private int skipBytes;
 
+    /** The response that is arriving. Used only by the transport's thread. */
+    private @Nullable ByteBuffer partial;
+
     /** An outstanding request. */
-    private record Call(int xid, AtomicLong budget, CompletableFuture<Response> response) {}
+    private record Call(int xid, LongPredicate budget, CompletableFuture<Response> response) {}
 
     private InProcessSession(Runnable ended) {
         this.ended = ended;
@@ -79,7 +82,7 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
         // Accept read-only mode, so that reads work on a server that allows them without a quorum.
         request.writeBoolean(true);
         request.endFrame(frame);
-        calls.add(new Call(GREETING, new AtomicLong(), new CompletableFuture<>()));
+        calls.add(new Call(GREETING, length -> false, new CompletableFuture<>()));
         connection.send(request.toByteBuffer());
         if (credentials != null) {
             JuteWriter body = new JuteWriter(SMALL_BYTES);
@@ -88,22 +91,22 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
             body.writeBuffer(credentials);
             // If the credentials are rejected, the session ends.
             CompletableFuture<Response> unused =
-                    sendRequest(Xid.AUTH, OpCode.AUTH, body.toByteArray(), new AtomicLong());
+                    sendRequest(Xid.AUTH, OpCode.AUTH, body.toByteArray(), length -> false);
         }
     }
 
     /**
      * Sends a request. The future fails with a {@link ServerBusyException} if the session ends first.
      *
-     * @param budget the remaining memory for responses, in bytes; several requests can share one budget
+     * @param budget receives the length of the response, and returns whether there is memory for it
      */
-    synchronized CompletableFuture<Response> sendRequest(OpCode operation, byte[] body, AtomicLong budget) {
+    synchronized CompletableFuture<Response> sendRequest(OpCode operation, byte[] body, LongPredicate budget) {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
         return sendRequest(lastXid, operation, body, budget);
     }
 
     private synchronized CompletableFuture<Response> sendRequest(
-            int xid, OpCode operation, byte[] body, AtomicLong budget) {
+            int xid, OpCode operation, byte[] body, LongPredicate budget) {
         CompletableFuture<Response> response = new CompletableFuture<>();
         Connection connection = server;
         if (end != null || connection == null) {
@@ -129,29 +132,30 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
 
     @Override
     public boolean received(ByteBuffer bytes) {
-        for (skip(bytes); bytes.remaining() >= LENGTH_BYTES; skip(bytes)) {
-            int length = bytes.getInt(bytes.position());
-            AtomicLong budget = oldest().budget();
-            if (length > SMALL_FRAME_BYTES && length > budget.get()) {
-                budget.addAndGet(-length);
-                skipBytes = LENGTH_BYTES + length;
-                next().response().complete(new Response(Response.TOO_LARGE, 0, JuteReader.of(new byte[0])));
-            } else if (bytes.remaining() - LENGTH_BYTES < length) {
-                return true;
+        for (continueFrame(bytes); bytes.remaining() >= LENGTH_BYTES; continueFrame(bytes)) {
+            int length = bytes.getInt();
+            if (length <= SMALL_FRAME_BYTES || oldest().budget().test(length)) {
+                partial = ByteBuffer.allocate(length);
             } else {
-                budget.addAndGet(length > SMALL_FRAME_BYTES ? -length : 0);
-                byte[] frame = new byte[bytes.getInt()];
-                bytes.get(frame);
-                take(next(), JuteReader.of(frame));
+                skipBytes = length;
+                next().response().complete(new Response(Response.TOO_LARGE, 0, JuteReader.of(new byte[0])));
             }
         }
         return true;
     }
 
-    private void skip(ByteBuffer bytes) {
-        int length = Math.min(skipBytes, bytes.remaining());
+    /** Consumes what has arrived of the current response, so that the transport need not keep a second copy. */
+    private void continueFrame(ByteBuffer bytes) {
+        ByteBuffer frame = partial;
+        int length = Math.min(frame == null ? skipBytes : frame.remaining(), bytes.remaining());
+        ByteBuffer part = bytes.slice(bytes.position(), length);
         bytes.position(bytes.position() + length);
-        skipBytes -= length;
+        if (frame == null) {
+            skipBytes -= length;
+        } else if (!frame.put(part).hasRemaining()) {
+            partial = null;
+            take(next(), new JuteReader(frame.flip()));
+        }
     }
 
     private synchronized Call oldest() {
@@ -206,6 +210,6 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     /** Ends the session. The server then closes the connection. */
     @Override
     public void close() {
-        CompletableFuture<Response> unused = sendRequest(OpCode.CLOSE_SESSION, new byte[0], new AtomicLong());
+        CompletableFuture<Response> unused = sendRequest(OpCode.CLOSE_SESSION, new byte[0], length -> false);
     }
 }

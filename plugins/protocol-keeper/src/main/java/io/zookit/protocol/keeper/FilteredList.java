@@ -1,6 +1,5 @@
 package io.zookit.protocol.keeper;
 
-import java.util.BitSet;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
@@ -11,6 +10,7 @@ import io.zookit.spi.protocol.RequestReader;
 import io.zookit.spi.protocol.ResponseWriter;
 import io.zookit.spi.protocol.ZnodeView;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

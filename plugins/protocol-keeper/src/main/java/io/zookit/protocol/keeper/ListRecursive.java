@@ -1,8 +1,5 @@
 package io.zookit.protocol.keeper;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
@@ -11,9 +8,12 @@ import io.zookit.spi.protocol.ReadView;
 import io.zookit.spi.protocol.RequestReader;
 import io.zookit.spi.protocol.ResponseWriter;
 import io.zookit.spi.protocol.ZnodeView;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the paths of a znode's descendants, level by level (opcode 507). The result omits subtrees that the client may
@@ -59,7 +59,8 @@ record ListRecursive(String path, long limit) implements ExtendedRead {
         String parentPath = pathOf(parent);
         List<String> names = Objects.requireNonNull(tree.find(parentPath)).childNames();
         for (int i = 0; i < names.size() && found.size() < limit; i++) {
-            if (Objects.requireNonNull(tree.find(ZnodePath.child(parentPath, names.get(i)))).allows(Permissions.READ)) {
+            if (Objects.requireNonNull(tree.find(ZnodePath.child(parentPath, names.get(i))))
+                    .allows(Permissions.READ)) {
                 found.add(new Descendant(parent, names, i));
             }
         }

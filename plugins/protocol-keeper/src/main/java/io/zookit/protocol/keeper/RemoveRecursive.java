@@ -36,7 +36,7 @@ record RemoveRecursive(String path, long limit) implements ExtendedWrite {
             return allowed;
         }
         long countMax = Math.max(1, Math.min(limit, ZNODES_MAX));
-        long characters = 0;
+        long characters = path.length();
         List<String> paths = new ArrayList<>(List.of(path));
         for (int i = 0; i < paths.size(); i++) {
             String parent = paths.get(i);
@@ -45,11 +45,18 @@ record RemoveRecursive(String path, long limit) implements ExtendedWrite {
                 return ErrorCode.NO_AUTH;
             }
             long children = node.stat().numChildren();
-            characters += (children + 1) * parent.length();
+            characters += children * parent.length();
             if (paths.size() + children > countMax || characters > CHARACTERS_MAX) {
                 return ErrorCode.NOT_EMPTY;
             }
-            node.childNames().forEach(name -> paths.add(ZnodePath.child(parent, name)));
+            for (String name : node.childNames()) {
+                String child = ZnodePath.child(parent, name);
+                characters += child.length();
+                if (characters > CHARACTERS_MAX) {
+                    return ErrorCode.NOT_EMPTY;
+                }
+                paths.add(child);
+            }
         }
         for (int i = paths.size() - 1; i >= 0; i--) {
             ErrorCode error = tree.delete(paths.get(i));

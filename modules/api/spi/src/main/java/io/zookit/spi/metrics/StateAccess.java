@@ -54,4 +54,17 @@ public interface StateAccess {
     default int shedConnections(int percentage) {
         throw new ServerBusyException("this server cannot shed connections");
     }
+
+    /**
+     * Charges heap that the plugin is about to allocate to the server's memory account. Does not block. Release the
+     * charge with {@link #chargeMemory}.
+     *
+     * @return false, without a charge, if the server cannot spare that much now
+     */
+    default boolean tryChargeMemory(long bytes) {
+        return true;
+    }
+
+    /** Charges heap that the plugin holds in any case, or releases a charge if the number is negative. Does not block. */
+    default void chargeMemory(long bytes) {}
 }

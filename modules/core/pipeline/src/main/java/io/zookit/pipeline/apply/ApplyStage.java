@@ -85,7 +85,8 @@ public final class ApplyStage {
     }
 
     /**
-     * Applies proposed transactions up to and including the given zxid, but stops soon after a deadline.
+     * Applies proposed transactions up to and including the given zxid, but stops soon after a deadline if the
+     * remaining ones fit into memory.
      *
      * @param endNanos the deadline on the monotonic clock
      * @return whether the deadline has stopped the work
@@ -103,7 +104,9 @@ public final class ApplyStage {
                 statistics.propagated(wallMillis - next.header().timeMillis(), role.leads());
             }
             boolean mayBeLarge = next.txn() instanceof Txn.Multi || next.txn() instanceof Txn.CloseSession;
-            stopped = (mayBeLarge || count % CLOCK_INTERVAL == 0) && clock.monotonicNanos() >= endNanos;
+            stopped = (mayBeLarge || count % CLOCK_INTERVAL == 0)
+                    && clock.monotonicNanos() >= endNanos
+                    && !proposals.exceedMemory();
         }
         state.pending().applied(state.tree().lastZxid());
         responses.releaseBarriers();

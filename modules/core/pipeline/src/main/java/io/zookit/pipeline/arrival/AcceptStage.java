@@ -208,7 +208,11 @@ public final class AcceptStage implements ConnectionHandler {
                     client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
                 }
             }
-            return decode.received(client, bytes);
+            boolean more = decode.received(client, bytes);
+            // A direct buffer is outside the heap. A buffer on the heap grows in steps, so it has spare capacity.
+            memory.chargeInput(
+                    client.memory(), bytes.isDirect() ? 0 : (int) Math.min(bytes.capacity(), 2L * bytes.remaining()));
+            return more;
         }
 
         @Override
@@ -222,6 +226,7 @@ public final class AcceptStage implements ConnectionHandler {
             client.markClosed();
             connections.remove(client);
             memory.closeConnection();
+            memory.chargeInput(client.memory(), 0);
             boolean ended = placed.gone();
             perAddress.gone(address, ended);
             if (!ended) {

@@ -10,6 +10,7 @@ import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.GuardedScheme;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthExchange;
@@ -135,14 +136,21 @@ public final class AuthenticateStage implements AutoCloseable {
         private final long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
         private final AtomicBoolean decided = new AtomicBoolean();
         private final ClientConnection connection;
-        private final Packet packet;
+        private final MemoryAccount memory;
+
+        /** Loses its credentials when they are verified, because the verdict and the identities refer to this attempt. */
+        private volatile Packet packet;
+
+        private final int chargedBytes;
         private final AuthExecutor authExecutor;
         private final FutureTask<Void> work = new FutureTask<>(this::work, null);
         private boolean elsewhere;
         /** Whether a thread of the scheme has started this attempt. */
         private volatile boolean started;
 
-        Attempt(ClientConnection connection, Packet packet) {
+        Attempt(ClientConnection connection, Packet packet, MemoryAccount memory) {
+            this.memory = memory;
+            this.chargedBytes = packet.credentials().length + packet.scheme().length();
             this.connection = connection;
             this.packet = packet;
             this.authExecutor = executors.getOrDefault(packet.scheme(), unknown);
@@ -154,12 +162,20 @@ public final class AuthenticateStage implements AutoCloseable {
          */
         boolean decide() {
             attempts.remove(number);
-            return decided.compareAndSet(false, true);
+            boolean first = decided.compareAndSet(false, true);
+            if (first) {
+                memory.chargePlugin(-chargedBytes);
+            }
+            return first;
         }
 
+        /** Queues the attempt. Returns false if the caller must reject it. */
         boolean begin() {
+            if (!memory.tryChargePlugin(chargedBytes)) {
+                return false;
+            }
             attempts.put(number, this);
-            return authExecutor.execute(work, packet.credentials().length);
+            return authExecutor.execute(work) || !decide();
         }
 
         private void work() {
@@ -176,7 +192,7 @@ public final class AuthenticateStage implements AutoCloseable {
                 verdict = AuthVerdict.denied("the scheme failed: " + AuthLog.text(failure));
             }
             if (decide()) {
-                authExecutor.release(packet.credentials().length);
+                packet = new Packet(packet.xid(), packet.scheme(), new byte[0], packet.saslRequest());
                 if (verdict.reason() != null && !closed) {
                     denied(verdict.reason());
                 }
@@ -259,10 +275,10 @@ public final class AuthenticateStage implements AutoCloseable {
         return schemes.containsKey(SASL);
     }
 
-    /** Starts verifying credentials. Thread-safe. */
-    void begin(ClientConnection connection, Packet packet) {
-        Attempt attempt = new Attempt(connection, packet);
-        if (!attempt.begin() && attempt.decide()) {
+    /** Starts verifying credentials, and charges them to an account meanwhile. Thread-safe. */
+    void begin(ClientConnection connection, Packet packet, MemoryAccount memory) {
+        Attempt attempt = new Attempt(connection, packet, memory);
+        if (!attempt.begin()) {
             attempt.denied("too many authentication requests are pending; the connection is closed");
             connection.transport().close();
         }
@@ -297,7 +313,6 @@ public final class AuthenticateStage implements AutoCloseable {
                 attempt.denied((attempt.started ? "timed out after " : "no thread was free for ") + timeoutMillis
                         + " ms; busy threads of the scheme: " + attempt.authExecutor.busy() + " of "
                         + AuthExecutor.THREADS_MAX);
-                attempt.authExecutor.release(attempt.packet.credentials().length);
                 attempt.authExecutor.cancel(attempt.work);
                 replies.close(attempt.connection);
             }

@@ -291,7 +291,7 @@ public final class DecodeStage {
             return;
         }
         connection.input().phase(Phase.CONNECTING);
-        authenticate.begin(connection, packet);
+        authenticate.begin(connection, packet, memory);
     }
 
     private boolean publish(Filling filling) {

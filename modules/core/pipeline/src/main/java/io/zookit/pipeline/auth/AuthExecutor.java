@@ -6,7 +6,6 @@ import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The thread pool and bounded queue of one authentication scheme. Each scheme has its own, so a scheme that hangs does
@@ -15,13 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class AuthExecutor {
     public static final int THREADS_MAX = 4;
     private static final int QUEUE_MAX = 10_000;
-    /** The limit for the total size of queued and running credentials. A single packet may exceed it. */
-    private static final long BYTES_MAX = 16 << 20;
-
     private static final int IDLE_SECONDS = 10;
 
     private final ThreadPoolExecutor threads;
-    private final AtomicLong bytes = new AtomicLong();
 
     /**
      * Creates a pool without starting any thread.
@@ -49,23 +44,13 @@ public final class AuthExecutor {
      *
      * @return false if the queue is full or the system cannot create a thread
      */
-    public boolean execute(RunnableFuture<?> work, int credentialBytes) {
-        long before = bytes.getAndAdd(credentialBytes);
-        if (before == 0 || before + credentialBytes <= BYTES_MAX) {
-            try {
-                threads.execute(work);
-                return true;
-            } catch (RejectedExecutionException | OutOfMemoryError full) {
-                // Fall through and reject the task, as when the byte limit is exceeded.
-            }
+    public boolean execute(RunnableFuture<?> work) {
+        try {
+            threads.execute(work);
+            return true;
+        } catch (RejectedExecutionException | OutOfMemoryError full) {
+            return false;
         }
-        release(credentialBytes);
-        return false;
-    }
-
-    /** Stops counting credentials whose task has ended. */
-    public void release(int credentialBytes) {
-        bytes.addAndGet(-credentialBytes);
     }
 
     /** Interrupts a task, or removes it from the queue if it has not started. */

@@ -41,6 +41,13 @@ public record AuthVerdict(
                 null);
     }
 
+    /** Returns the heap that the text of the identities takes. */
+    public long identityBytes() {
+        return proved.stream()
+                .mapToLong(id -> (long) Character.BYTES * id.id().length())
+                .sum();
+    }
+
     /** Writes the token, if any, as the body of the response to an auth packet. */
     public ErrorCode writeToken(JuteWriter reply) {
         if (token != null) {

@@ -81,7 +81,7 @@ public final class SessionlessAuthenticator implements AutoCloseable {
         String subject = GuardedScheme.subject(scheme.scheme());
         FutureTask<AuthStep> work =
                 new FutureTask<>(() -> lasting(scheme.begin(client).step(given)));
-        if (!authExecutor.execute(work, given.length)) {
+        if (!authExecutor.execute(work)) {
             log.denied(subject, "Too many admin authentication requests are pending for " + subject);
             return List.of();
         }
@@ -110,8 +110,6 @@ public final class SessionlessAuthenticator implements AutoCloseable {
         } catch (InterruptedException ending) {
             authExecutor.cancel(work);
             Thread.currentThread().interrupt();
-        } finally {
-            authExecutor.release(given.length);
         }
         return List.of();
     }

@@ -179,6 +179,16 @@ public final class Administration implements StateAccess, AutoCloseable {
                 facts.accept().connections(), percentage, facts.parts().random()));
     }
 
+    @Override
+    public boolean tryChargeMemory(long bytes) {
+        return facts.heap().account().tryChargePlugin(bytes);
+    }
+
+    @Override
+    public void chargeMemory(long bytes) {
+        facts.heap().account().chargePlugin(bytes);
+    }
+
     /** Stops the threads of the authentication schemes. */
     @Override
     public void close() {

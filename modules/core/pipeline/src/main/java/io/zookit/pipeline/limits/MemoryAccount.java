@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>The data, the watches and the connections with their identities are <em>resident</em>: they stay until a client
  * removes them. What they leave of the heap is <em>free</em>, and is shared by three kinds of buffers: requests,
  * proposals and output. Each kind has its own limit, because a request can be released only if there is memory for its
- * proposal and its response.
+ * proposal and its response. Plugins charge what they hold on behalf of clients, which reduces the free memory.
  *
- * <p>The methods for connections and for admitting requests are thread-safe. All others are used only by the state
+ * <p>The methods for connections, for plugins and for admitting requests are thread-safe. All others are used only by the state
  * thread.
  */
 public final class MemoryAccount {
@@ -28,7 +28,7 @@ public final class MemoryAccount {
     /** A request up to this length is always admitted if it is the only one of its connection. */
     private static final int TINY_REQUEST_BYTES = 256;
 
-    /** Identities up to this size are always admitted. */
+    /** Identities and credentials up to this size are always admitted. */
     private static final int ORDINARY_IDENTITY_BYTES = 4_096;
 
     private static final int PROPOSAL_BYTES_MIN = 1 << 20;
@@ -55,6 +55,8 @@ public final class MemoryAccount {
     private final AtomicLong connectionBytes = new AtomicLong();
     private final AtomicLong chargedRequestBytes = new AtomicLong();
     private final AtomicLong releasedRequestBytes = new AtomicLong();
+    private final AtomicLong inputBytes = new AtomicLong();
+    private final AtomicLong pluginBytes = new AtomicLong();
     private long identityBytes;
     private long forwardedBytes;
     private long proposalBytes;
@@ -65,6 +67,7 @@ public final class MemoryAccount {
     private volatile MemoryLimits limits;
     private volatile long connectionBytesMax;
     private volatile long requestBytesMax;
+    private volatile long pluginBytesMax;
     private long outputBytesMax;
     private long freeBytes;
 
@@ -91,9 +94,12 @@ public final class MemoryAccount {
         if (now.heapBytes() == 0) {
             freeBytes = Long.MAX_VALUE / 4;
             connectionBytesMax = Long.MAX_VALUE;
+            pluginBytesMax = Long.MAX_VALUE;
         } else {
             long floor = (long) (now.heapBytes() * FREE_PART_MIN);
-            freeBytes = Math.max(floor, clientBytesMax() - residentClientBytes() - forwardedBytes);
+            long available = clientBytesMax() - residentClientBytes() - forwardedBytes;
+            freeBytes = Math.max(floor, available - pluginBytes.get());
+            pluginBytesMax = Math.max(floor, available - requestBytes() - proposalBytes - outputBytes) / 3;
             connectionBytesMax = Math.max(floor, clientBytesMax() - floor - watchBytes - identityBytes);
         }
         requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
@@ -106,7 +112,7 @@ public final class MemoryAccount {
     }
 
     private long residentClientBytes() {
-        return watchBytes + connectionBytes.get() + identityBytes;
+        return watchBytes + connectionBytes.get() + identityBytes + inputBytes.get();
     }
 
     /** Returns by how much the watches and connections exceed what the data leaves; 0 or less if they fit. */
@@ -121,7 +127,7 @@ public final class MemoryAccount {
 
     /** Returns the memory of the data and of all clients. */
     public long accountedBytes() {
-        return dataBytes + clientBytes();
+        return dataBytes + clientBytes() + pluginBytes.get();
     }
 
     /** Returns the heap that a snapshot in progress may retain. */
@@ -164,6 +170,30 @@ public final class MemoryAccount {
         identityBytes += more;
         owner.identityBytes = bytes;
         return true;
+    }
+
+    /** Charges the heap in which the transport keeps a connection's undecoded input. Call only on its transport thread. */
+    public void chargeInput(ConnectionMemory owner, int bytes) {
+        if (bytes != owner.inputBytes) {
+            inputBytes.addAndGet((long) bytes - owner.inputBytes);
+            owner.inputBytes = bytes;
+        }
+    }
+
+    // ---- plugins
+
+    /** Charges memory that a plugin is about to hold. Returns false, without a change, if it does not fit. */
+    public boolean tryChargePlugin(long bytes) {
+        if (pluginBytes.addAndGet(bytes) > pluginBytesMax && bytes > ORDINARY_IDENTITY_BYTES) {
+            chargePlugin(-bytes);
+            return false;
+        }
+        return true;
+    }
+
+    /** Charges memory that a plugin holds, or releases it if the number is negative. */
+    public void chargePlugin(long bytes) {
+        pluginBytes.addAndGet(bytes);
     }
 
     // ---- requests
@@ -275,5 +305,6 @@ public final class MemoryAccount {
     /** Adds the metrics of client memory. */
     public void writeTo(Measurements measurements) {
         measurements.put("client_memory_bytes", clientBytes());
+        measurements.put("plugin_memory_bytes", pluginBytes.get());
     }
 }

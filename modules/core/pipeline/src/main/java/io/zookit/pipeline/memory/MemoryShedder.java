@@ -5,7 +5,6 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
-import io.zookit.pipeline.limits.ConnectionMemory;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.watch.WatchTable;
@@ -109,7 +108,6 @@ public final class MemoryShedder implements TimedTask {
     }
 
     private long bytes(ClientConnection connection) {
-        ConnectionMemory own = connection.memory();
-        return own.requestBytes() + own.identityBytes() + unread.heldBytes(connection) + watches.bytes(connection);
+        return connection.memory().totalBytes() + unread.heldBytes(connection) + watches.bytes(connection);
     }
 }

@@ -52,6 +52,10 @@ public final class PrepareStage {
     public boolean startNext(ClientConnection connection) {
         RequestQueue queue = connection.queue();
         if (queue.isEmpty() || !conditions.mayStart(connection)) {
+            Authentication waiting = queue.authentication();
+            if (waiting != null && !connection.isClosed()) {
+                chargeIdentities(connection, waiting.verdict().identityBytes());
+            }
             return false;
         }
         Request request = queue.first();
@@ -93,12 +97,7 @@ public final class PrepareStage {
             replies.deny(connection, result.xid(), result.saslRequest());
             return;
         }
-        if (!memory.chargeIdentities(connection.memory(), connection.authenticatedBytes())) {
-            // A denial would make the client end its session, although another server may have the memory.
-            limits.exceeded(
-                    Limit.CLIENT_MEMORY,
-                    () -> connection.peer().remoteAddress() + " closed: its identities do not fit into memory");
-            replies.unread().abort(connection);
+        if (!chargeIdentities(connection, 0)) {
             return;
         }
         if (result.saslRequest()) {
@@ -109,5 +108,18 @@ public final class PrepareStage {
             replies.reply(connection, result.xid(), 0, verdict::writeToken);
         }
         connection.acceptRequests();
+    }
+
+    /** Charges the current and the pending identities of a connection. Closes it and returns false if they do not fit. */
+    private boolean chargeIdentities(ClientConnection connection, long pendingBytes) {
+        if (memory.chargeIdentities(connection.memory(), connection.authenticatedBytes() + pendingBytes)) {
+            return true;
+        }
+        // A denial would make the client end its session, although another server may have the memory.
+        limits.exceeded(
+                Limit.CLIENT_MEMORY,
+                () -> connection.peer().remoteAddress() + " closed: its identities do not fit into memory");
+        replies.unread().abort(connection);
+        return false;
     }
 }

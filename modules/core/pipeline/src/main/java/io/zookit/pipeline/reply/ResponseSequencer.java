@@ -329,7 +329,7 @@ public final class ResponseSequencer {
         ErrorCode allowed = multi ? limits.mayMultiRead(body.requests().size(), bytes, connection) : ErrorCode.OK;
         if (allowed != ErrorCode.OK
                 || bytes <= OutboundBufferTracker.LARGE_BYTES
-                || bytes <= memory.responseBytesMax(multi && !connection.usesExtendedMultiRead())) {
+                || bytes <= memory.responseBytesMax(multi && !connection.input().usesExtendedMultiRead())) {
             return allowed;
         }
         limits.listener()

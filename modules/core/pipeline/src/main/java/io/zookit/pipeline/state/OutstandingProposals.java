@@ -110,6 +110,11 @@ public final class OutstandingProposals {
         forwarded += more;
     }
 
+    /** Returns whether the proposals take more memory than they may. A learner cannot refuse those of its leader. */
+    public boolean exceedMemory() {
+        return !memory.admitsProposal(Priority.REMOVAL);
+    }
+
     /** Returns the zxid of the newest proposal. */
     public long lastZxid() {
         return lastZxid;

@@ -18,6 +18,8 @@ import io.zookit.pipeline.auth.AuthExecutor;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.limits.MemoryLimits;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
@@ -47,6 +49,7 @@ class AuthenticateStageTest {
     private final BlockingQueue<AuthVerdict> verdicts = new LinkedBlockingQueue<>();
     private final StateExecutor executor = new StateExecutor(this::takeVerdicts, Runnable::run);
     private final ReplyStage replies = Accounts.replies();
+    private final MemoryAccount memory = new MemoryAccount(new MemoryLimits(64 << 20, 1 << 20, 4_096, 1 << 20, true));
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
     private final CountDownLatch released = new CountDownLatch(1);
@@ -98,8 +101,23 @@ class AuthenticateStageTest {
     }
 
     private ClientConnection send(ClientConnection client, String scheme, String credentials) {
-        stage.begin(client, new Packet(-4, scheme, credentials.getBytes(StandardCharsets.UTF_8), false));
+        stage.begin(client, new Packet(-4, scheme, credentials.getBytes(StandardCharsets.UTF_8), false), memory);
         return client;
+    }
+
+    @Test
+    void pendingCredentialsAreChargedAndLongOnesLeaveRoomForOrdinaryOnes() throws Exception {
+        String credentials = "x".repeat(1 << 20);
+        for (int i = 0; i < 30; i++) {
+            send(client(), "slow", credentials);
+        }
+        assertEquals(17, memory.accountedBytes() >> 20);
+        assertEquals(13, stage.denials());
+        send(client(), "quick", "ann");
+        assertEquals("ann", verdict().proved().get(0).id());
+
+        stage.denyTimedOut(clock.monotonicMillis() + TIMEOUT_MILLIS, replies);
+        assertEquals(0, memory.accountedBytes());
     }
 
     private AuthVerdict verdict() throws InterruptedException {

@@ -24,10 +24,10 @@ class AuthExecutorTest {
         AuthExecutor authExecutor =
                 new AuthExecutor("digest", work -> hasThreads.get() ? new Thread(work) : new MissingThread());
         FutureTask<String> work = new FutureTask<>(() -> "proved");
-        assertFalse(authExecutor.execute(work, 10));
+        assertFalse(authExecutor.execute(work));
         assertEquals(0, authExecutor.busy());
         hasThreads.set(true);
-        assertTrue(authExecutor.execute(work, 10));
+        assertTrue(authExecutor.execute(work));
         assertEquals("proved", work.get());
         authExecutor.shutdown();
     }

@@ -66,6 +66,30 @@ class MemoryAccountTest {
     }
 
     @Test
+    void pluginsAndOutputTakeMemoryFromEachOther() {
+        memory.chargeOutput(60 * MEGABYTE);
+        memory.update(88 * MEGABYTE, 0);
+        assertFalse(memory.tryChargePlugin(21 * MEGABYTE));
+        assertTrue(memory.tryChargePlugin(20 * MEGABYTE));
+        assertEquals(60 * MEGABYTE, memory.responseBytesMax(false));
+
+        memory.update(88 * MEGABYTE, 0);
+        assertEquals(50 * MEGABYTE, memory.responseBytesMax(false));
+        assertTrue(memory.tryChargePlugin(200));
+    }
+
+    @Test
+    void undecodedInputIsChargedAtItsLatestSize() {
+        ConnectionMemory owner = new ConnectionMemory();
+        memory.chargeInput(owner, 1_000);
+        memory.chargeInput(owner, 3_000);
+        assertEquals(3_000, memory.clientBytes());
+        assertEquals(3_000, owner.totalBytes());
+        memory.chargeInput(owner, 0);
+        assertEquals(0, memory.clientBytes());
+    }
+
+    @Test
     void aResponseAlwaysFitsAFrame() {
         memory.limits(new MemoryLimits(1L << 38, MEGABYTE, 1, 1L << 36, true));
         assertEquals(1L << 30, memory.responseBytesMax(false));
