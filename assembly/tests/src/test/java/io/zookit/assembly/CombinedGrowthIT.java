@@ -91,7 +91,10 @@ class CombinedGrowthIT {
             Member member = ensemble.member(1);
             List<PipelinedSession> sessions = new ArrayList<>();
             try (PipelinedSession owner = new PipelinedSession(member.clientPort()).reading(threads)) {
-                createDirectory(owner, "/wide", 14_000, 1_000);
+                createDirectory(owner, "/wide", 15_000, 1_000);
+                // A client that does not read holds one list.
+                sessions.add(new PipelinedSession(member.clientPort()));
+                sessions.get(0).send(List.of(12, "/wide", false));
                 for (int i = 0; i < 4; i++) {
                     PipelinedSession lister = new PipelinedSession(member.clientPort()).reading(threads);
                     sessions.add(lister);
@@ -103,9 +106,10 @@ class CombinedGrowthIT {
                 for (int i = 0; i < 15; i++) {
                     // G1 does not move such a value, so it splits the free heap.
                     owner.send(List.of(1, "/large" + i, new byte[600_000], OPEN, 0));
-                    HttpPage.get(adminPorts.get(member), "/console/api/children?path=/wide");
+                    HttpPage page = HttpPage.get(adminPorts.get(member), "/console/api/children?path=/wide");
+                    assertTrue(page.body().contains("\"total\":15000") || page.status() == 413, page::body);
                 }
-                for (PipelinedSession lister : sessions) {
+                for (PipelinedSession lister : sessions.subList(1, sessions.size())) {
                     lister.await();
                 }
                 // The paths of this directory take 180 MB.

@@ -6,8 +6,8 @@ import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.subtree.InProcessClient;
+import io.zookit.subtree.Response;
 import io.zookit.subtree.ZnodeRequest;
-import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -112,10 +112,10 @@ final class ChildPages {
     }
 
     private Names read(Key key) {
-        JuteReader response = key.visitor().znodes().execute(ZnodeRequest.read(OpCode.GET_CHILDREN2, key.path()));
+        Response response = key.visitor().znodes().attempt(ZnodeRequest.read(OpCode.GET_CHILDREN2, key.path()));
         String[] all = key.visitor().znodes().childNames(response, key.path()).toArray(String[]::new);
         Arrays.sort(all);
-        Names read = new Names(all, response.readStat().pzxid());
+        Names read = new Names(all, response.body().readStat().pzxid());
         keep(key, read);
         return read;
     }

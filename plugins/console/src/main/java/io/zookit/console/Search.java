@@ -4,7 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Response;
-import io.zookit.wire.JuteReader;
+import io.zookit.subtree.ResponseBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,11 +59,11 @@ final class Search implements Traversal {
     /** The unvisited children of one znode. */
     private static final class Level {
         private final Link parent;
-        private final JuteReader names;
+        private final ResponseBytes names;
         private final int bytes;
         private int left;
 
-        Level(Link parent, JuteReader names) {
+        Level(Link parent, ResponseBytes names) {
             this.parent = parent;
             this.names = names;
             this.bytes = names.remaining();
@@ -136,7 +136,7 @@ final class Search implements Traversal {
             Level level = levels.element();
             String parent = level.parent.path();
             for (; level.left > 0 && visits.size() < count && chars < ResponseLimits.PAGE_CHARS; level.left--) {
-                String name = level.names.readRequiredString();
+                String name = level.names.readName();
                 String path = ZnodePath.child(parent, name);
                 visits.add(new Visit(new Link(level.parent, name), path));
                 chars += path.length();
@@ -169,7 +169,7 @@ final class Search implements Traversal {
         for (Response answer : znodes.sendAll(OpCode.GET_CHILDREN, paths)) {
             Visit visit = visits.get(at++);
             if (isThere(answer, visit.path())) {
-                Level below = new Level(visit.link(), answer.body());
+                Level below = new Level(visit.link(), answer.bytes());
                 if (below.left > 0) {
                     hold(below);
                 }

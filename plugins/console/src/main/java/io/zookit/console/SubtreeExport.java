@@ -104,7 +104,7 @@ final class SubtreeExport implements Traversal {
         }
         Response children = znodes.attempt(ZnodeRequest.read(OpCode.GET_CHILDREN, path));
         if (children.error() != ErrorCode.NO_NODE.code()) {
-            pending.pushChildren(path, znodes.childNames(Znodes.check(children, path), path));
+            pending.pushChildren(path, znodes.childNames(children, path));
         }
         return true;
     }

@@ -53,9 +53,10 @@ final class Znodes implements AutoCloseable {
         return path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(ZnodePath.ZOOKEEPER + "/");
     }
 
-    /** Decodes a list of children within the memory limit. */
-    List<String> childNames(JuteReader body, String path) {
-        return client.childNames(body, path);
+    /** Decodes a list of children within the memory limit, or throws {@link RefusedException} for an error. */
+    List<String> childNames(Response response, String path) {
+        requireSuccess(response, path);
+        return client.childNames(response, path);
     }
 
     /** Returns the stats of several znodes in the given order, with {@code null} for a deleted znode. */
@@ -116,10 +117,14 @@ final class Znodes implements AutoCloseable {
      * @throws RefusedException if the response is an error
      */
     static JuteReader check(Response answer, String path) {
-        if (answer.error() == ErrorCode.OK.code()) {
-            return answer.body();
+        requireSuccess(answer, path);
+        return answer.body();
+    }
+
+    private static void requireSuccess(Response response, String path) {
+        if (response.error() != ErrorCode.OK.code()) {
+            throw RefusedException.of(response.code(), ResponseLimits.abbreviate(path));
         }
-        throw RefusedException.of(answer.code(), ResponseLimits.abbreviate(path));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.zookit.model.ZnodePath;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.PeerFacts;
-import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -100,32 +99,33 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
     }
 
     /** Decodes a list of children, whose names may take twice the memory of a response. */
-    public List<String> childNames(JuteReader body, String path) {
+    public List<String> childNames(Response response, String path) {
+        ResponseBytes body = response.bytes();
         int count = body.readInt();
         long bytes = (long) count * NAME_BYTES + body.remaining();
-        if (bytes > 2 * responseBytesMax || !memory.test(bytes + body.remaining())) {
+        if (bytes > 2 * responseBytesMax || !memory.test(bytes)) {
             throw new MemoryLimitException("the " + count + " children of " + path, 2 * responseBytesMax);
         }
         List<String> names = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            names.add(body.readString());
+            names.add(body.readName());
         }
         return names;
     }
 
     @Override
     public Iterator<Reply<Stat>> stats(List<String> paths) {
-        return read(OpCode.EXISTS, paths, (body, path) -> body.readStat());
+        return read(OpCode.EXISTS, paths, (response, path) -> response.body().readStat());
     }
 
     @Override
     public Iterator<Reply<byte[]>> data(List<String> paths) {
-        return read(OpCode.GET_DATA, paths, (body, path) -> body.readBuffer());
+        return read(OpCode.GET_DATA, paths, (response, path) -> response.body().readBuffer());
     }
 
     @Override
     public Iterator<Reply<List<Acl>>> acls(List<String> paths) {
-        return read(OpCode.GET_ACL, paths, (body, path) -> body.readAcls());
+        return read(OpCode.GET_ACL, paths, (response, path) -> response.body().readAcls());
     }
 
     @Override
@@ -134,13 +134,13 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
     }
 
     private <T> Iterator<Reply<T>> read(
-            OpCode operation, List<String> paths, BiFunction<JuteReader, String, @Nullable T> decoder) {
+            OpCode operation, List<String> paths, BiFunction<Response, String, @Nullable T> decoder) {
         Iterator<Response> responses = sendAll(operation, paths).iterator();
         return paths.stream()
                 .map(path -> {
                     Response response = responses.next();
                     ErrorCode code = response.code();
-                    return new Reply<T>(path, code, code == ErrorCode.OK ? decoder.apply(response.body(), path) : null);
+                    return new Reply<T>(path, code, code == ErrorCode.OK ? decoder.apply(response, path) : null);
                 })
                 .iterator();
     }

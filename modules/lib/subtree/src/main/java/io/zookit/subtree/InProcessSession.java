@@ -8,7 +8,6 @@ import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.ControlRequest;
-import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
@@ -41,11 +40,11 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
 
     private final Runnable ended;
 
-    /** The bytes of a discarded response that have not arrived yet. Used only by the transport's thread. */
-    private int skipBytes;
+    /** The bytes of the current response that have not arrived yet. Used only by the transport's thread. */
+    private int missingBytes;
 
-    /** The response that is arriving. Used only by the transport's thread. */
-    private @Nullable ByteBuffer partial;
+    /** The bytes that have arrived, or {@code null} if the response is discarded. Used only by the transport's thread. */
+    private @Nullable ResponseBytes partial;
 
     /** An outstanding request. */
     private record Call(int xid, LongPredicate budget, CompletableFuture<Response> response) {}
@@ -133,12 +132,11 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     @Override
     public boolean received(ByteBuffer bytes) {
         for (continueFrame(bytes); bytes.remaining() >= LENGTH_BYTES; continueFrame(bytes)) {
-            int length = bytes.getInt();
-            if (length <= SMALL_FRAME_BYTES || oldest().budget().test(length)) {
-                partial = ByteBuffer.allocate(length);
+            missingBytes = bytes.getInt();
+            if (missingBytes <= SMALL_FRAME_BYTES || oldest().budget().test(missingBytes)) {
+                partial = new ResponseBytes();
             } else {
-                skipBytes = length;
-                next().response().complete(new Response(Response.TOO_LARGE, 0, JuteReader.of(new byte[0])));
+                next().response().complete(new Response(Response.TOO_LARGE, 0, new ResponseBytes()));
             }
         }
         return true;
@@ -146,15 +144,17 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
 
     /** Consumes what has arrived of the current response, so that the transport need not keep a second copy. */
     private void continueFrame(ByteBuffer bytes) {
-        ByteBuffer frame = partial;
-        int length = Math.min(frame == null ? skipBytes : frame.remaining(), bytes.remaining());
+        ResponseBytes frame = partial;
+        int length = Math.min(missingBytes, bytes.remaining());
         ByteBuffer part = bytes.slice(bytes.position(), length);
         bytes.position(bytes.position() + length);
-        if (frame == null) {
-            skipBytes -= length;
-        } else if (!frame.put(part).hasRemaining()) {
-            partial = null;
-            take(next(), new JuteReader(frame.flip()));
+        missingBytes -= length;
+        if (frame != null) {
+            frame.append(part);
+            if (missingBytes == 0) {
+                partial = null;
+                take(next(), frame);
+            }
         }
     }
 
@@ -162,7 +162,7 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
         return calls.element();
     }
 
-    private void take(Call call, JuteReader frame) {
+    private void take(Call call, ResponseBytes frame) {
         int xid = frame.readInt();
         if (call.xid() == GREETING) {
             // The protocol version is followed by the timeout, which is 0 if no session was created.
