@@ -1,29 +1,17 @@
 package io.zookit.pipeline;
 
-import io.zookit.monitoring.ConsensusMetrics;
-import io.zookit.pipeline.apply.ApplyStage;
+import io.zookit.pipeline.apply.CommitStage;
 import io.zookit.pipeline.arrival.ClientPort;
-import io.zookit.pipeline.commit.CommitStage;
-import io.zookit.pipeline.ensemble.LeaderRequestHandler;
-import io.zookit.pipeline.ensemble.MemberAttributes;
-import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.log.LogQueue;
-import io.zookit.pipeline.role.ConfigNodeUpdater;
-import io.zookit.pipeline.role.ElectionHistory;
-import io.zookit.pipeline.role.RoleTransitions;
-import io.zookit.pipeline.role.StateReloader;
 import io.zookit.pipeline.schedule.BackgroundTasks;
 import io.zookit.pipeline.schedule.InlineDispatchPolicy;
-import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.schedule.StateTaskQueue;
-import io.zookit.pipeline.schedule.Workers;
-import io.zookit.pipeline.session.EnsembleSessionResumer;
-import io.zookit.pipeline.session.SessionLeases;
 import io.zookit.pipeline.setup.FatalErrorHandler;
-import io.zookit.pipeline.snapshot.Snapshots;
+import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
@@ -31,6 +19,7 @@ import io.zookit.spi.storage.Storage;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -45,26 +34,13 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     /** The size of the received transactions at which a learner stops reading until the state thread has charged them. */
     private static final int UNCHARGED_BYTES_MAX = 16 << 20;
 
-    private final Storage storage;
+    private final StateStages stages;
+    private final EnsembleStages member;
     private final StateTaskQueue tasks;
-    private final StateExecutor executor;
     private final InlineDispatchPolicy dispatch;
     private final LogQueue log;
-    private final ApplyStage apply;
-    private final RoleTransitions roles;
-    private final StateReloader reloader;
-    private final ConfigNodeUpdater configNode;
-    private final EnsembleSessionResumer resumer;
-    private final SessionLeases leases;
     private final CommitStage commit;
-    private final RequestForwarder forwarder;
-    private final LeaderRequestHandler leader;
-    private final Snapshots snapshots;
-    private final MemberAttributes attributes;
-    private final ElectionHistory elections;
-    private final ConsensusMetrics metrics;
     private final ClientPort clients;
-    private final Workers workers;
     private final BackgroundTasks bookkeeping;
     private final FatalErrorHandler fatal;
 
@@ -87,64 +63,24 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     private volatile boolean closed;
 
-    /**
-     * Creates the adapter.
-     *
-     * @param lastZxid the newest zxid in the recovered log
-     * @param workers used to pause while waiting for the state thread
-     * @param fatal is notified when the consensus stops permanently
-     */
-    EnsembleReplicaAdapter(
-            Storage storage,
-            StateTaskQueue tasks,
-            StateExecutor executor,
-            LogQueue log,
-            CommitStage commit,
-            ApplyStage apply,
-            RoleTransitions roles,
-            StateReloader reloader,
-            ConfigNodeUpdater configNode,
-            EnsembleSessionResumer resumer,
-            SessionLeases leases,
-            RequestForwarder forwarder,
-            LeaderRequestHandler leader,
-            Snapshots snapshots,
-            MemberAttributes attributes,
-            ElectionHistory elections,
-            ConsensusMetrics metrics,
-            ClientPort clients,
-            long lastZxid,
-            Workers workers,
-            FatalErrorHandler fatal) {
-        this.storage = storage;
-        this.tasks = tasks;
-        this.executor = executor;
-        this.dispatch = new InlineDispatchPolicy(executor);
-        this.log = log;
-        this.apply = apply;
-        this.roles = roles;
-        this.reloader = reloader;
-        this.configNode = configNode;
-        this.resumer = resumer;
-        this.leases = leases;
-        this.commit = commit;
-        this.forwarder = forwarder;
-        this.leader = leader;
-        this.snapshots = snapshots;
-        this.attributes = attributes;
-        this.elections = elections;
-        this.metrics = metrics;
+    /** @param fatal is notified when the consensus stops permanently */
+    EnsembleReplicaAdapter(StateStages stages, EnsembleStages member, ClientPort clients, FatalErrorHandler fatal) {
+        this.stages = stages;
+        this.member = member;
+        this.tasks = stages.tasks;
+        this.dispatch = new InlineDispatchPolicy(stages.executor);
+        this.log = stages.logQueue;
+        this.commit = stages.commit;
         this.clients = clients;
-        this.workers = workers;
-        this.bookkeeping = new BackgroundTasks(workers, "bookkeeping");
+        this.bookkeeping = new BackgroundTasks(stages.parts.workers(), "bookkeeping");
         this.fatal = fatal;
-        this.loggedZxid = lastZxid;
-        snapshots.suspend();
+        this.loggedZxid = stages.proposals.lastZxid();
+        stages.snapshots.suspend();
     }
 
     @Override
     public Storage storage() {
-        return storage;
+        return stages.parts.storage();
     }
 
     /**
@@ -158,31 +94,31 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         role = changed;
         long committed = commit.committedZxid();
         if (changed != Role.LOOKING) {
-            elections.ended(epoch, changed == Role.LEADING);
-            snapshots.resume();
+            member.elections.ended(epoch, changed == Role.LEADING);
+            stages.snapshots.resume();
             OptionalLong fencing = previousEpoch;
             previousEpoch = OptionalLong.empty();
             tasks.addAndSchedule(() -> {
-                roles.begin(changed, epoch, committed, fencing);
+                member.roles.begin(changed, epoch, committed, fencing);
                 if (changed == Role.LEADING) {
-                    StatusAttributes.publishLeadership(attributes, epoch);
+                    StatusAttributes.publishLeadership(stages.attributes, epoch);
                 }
             });
         } else if (before != Role.LOOKING) {
             long logged = loggedZxid;
             AtomicBoolean ended = new AtomicBoolean();
-            tasks.addAndSchedule(() -> roles.end(committed, logged, () -> ended.set(true)));
-            snapshots.suspend();
+            tasks.addAndSchedule(() -> member.roles.end(committed, logged, () -> ended.set(true)));
+            stages.snapshots.suspend();
             awaitStateThread(ended::get);
         }
     }
 
     private void awaitStateThread(BooleanSupplier done) {
         while (!done.getAsBoolean() && !closed) {
-            if (executor.isStateThread()) {
+            if (stages.executor.isStateThread()) {
                 tasks.drain();
             } else {
-                workers.pause();
+                stages.parts.workers().pause();
             }
         }
     }
@@ -198,13 +134,13 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         if (role != Role.LEADING) {
             long before = receivedBytes;
             if (before - takenBytes.get() > UNCHARGED_BYTES_MAX) {
-                executor.schedule();
+                stages.executor.schedule();
                 awaitStateThread(() -> takenBytes.get() == before);
             }
             receivedBytes += record.length;
             tasks.add(() -> {
                 takenBytes.setRelease(before + record.length);
-                forwarder.logged(zxid, record);
+                stages.forwarder.logged(zxid, record);
             });
         }
     }
@@ -251,43 +187,43 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void reload() {
-        tasks.addAndSchedule(reloader::reload);
+        tasks.addAndSchedule(member.reloader::reload);
     }
 
     @Override
     public void truncated(long lastZxid) {
         loggedZxid = lastZxid;
-        tasks.addAndSchedule(() -> reloader.truncated(lastZxid));
+        tasks.addAndSchedule(() -> member.reloader.truncated(lastZxid));
     }
 
     @Override
     public void takeSnapshot(long atLeastZxid) {
-        tasks.addAndSchedule(() -> snapshots.request(atLeastZxid));
+        tasks.addAndSchedule(() -> stages.snapshots.request(atLeastZxid));
     }
 
     @Override
     public void requested(long link, ForwardedRequest request) {
-        enqueue(() -> leader.requested(link, request));
+        enqueue(() -> stages.leader.requested(link, request));
     }
 
     @Override
     public void synced() {
-        enqueueWhenApplied(forwarder::synced);
+        enqueueWhenApplied(stages.forwarder::synced);
     }
 
     @Override
     public void touched(long link, List<TouchedSession> sessions) {
-        enqueue(() -> leader.touched(sessions));
+        enqueue(() -> stages.owners.touched(sessions));
     }
 
     @Override
     public void revalidate(long link, long sessionId, int timeoutMillis) {
-        enqueueWhenApplied(() -> leader.revalidate(link, sessionId, timeoutMillis));
+        enqueueWhenApplied(() -> stages.leader.revalidate(link, sessionId, timeoutMillis));
     }
 
     @Override
     public void revalidated(long sessionId, boolean valid) {
-        enqueueWhenApplied(() -> resumer.revalidated(sessionId, valid));
+        enqueueWhenApplied(() -> stages.sessions.revalidated(sessionId, valid));
     }
 
     @Override
@@ -297,19 +233,39 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void leasesRequested(long link, List<TouchedSession> sessions) {
-        enqueue(() -> leader.leasesRequested(link, sessions));
+        requestReceived(link, LeaseMessages.request(sessions));
     }
 
     @Override
     public void leasesRenewed(List<Long> refused) {
-        enqueue(() -> leases.renewed(refused));
+        responseReceived(LeaseMessages.response(refused));
+    }
+
+    @Override
+    public Set<Integer> channelTypes() {
+        return stages.channel.servedTypes();
+    }
+
+    @Override
+    public void channelOpened(Set<Integer> types) {
+        stages.channel.opened(types);
+    }
+
+    @Override
+    public void requestReceived(long link, ChannelMessage request) {
+        enqueue(() -> stages.channel.requestReceived(link, request));
+    }
+
+    @Override
+    public void responseReceived(ChannelMessage response) {
+        enqueue(() -> stages.channel.responseReceived(response));
     }
 
     /** Queues a task that the state thread runs after it has applied everything committed so far. */
     private void enqueueWhenApplied(Runnable task) {
         long committed = commit.committedZxid();
         enqueue(() -> {
-            apply.applyUpTo(committed);
+            stages.apply.applyUpTo(committed);
             task.run();
         });
     }
@@ -328,22 +284,22 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void membershipChanged(String text) {
-        tasks.addAndSchedule(() -> configNode.changed(text));
+        tasks.addAndSchedule(() -> stages.configNode.changed(text));
     }
 
     @Override
     public void electionStarted(String reason) {
-        elections.started(reason);
+        member.elections.started(reason);
     }
 
     @Override
     public Map<String, String> initialAttributes() {
-        return attributes.own();
+        return stages.attributes.own();
     }
 
     @Override
     public void membersReported(List<MemberReport> members) {
-        tasks.addAndSchedule(() -> attributes.reported(members));
+        tasks.addAndSchedule(() -> stages.attributes.reported(members));
     }
 
     @Override
@@ -353,7 +309,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void measured(String metric, String key, long value) {
-        metrics.add(metric, key, value);
+        stages.server.statistics().consensus().add(metric, key, value);
     }
 
     @Override

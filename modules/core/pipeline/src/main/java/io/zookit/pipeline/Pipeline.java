@@ -1,48 +1,35 @@
 package io.zookit.pipeline;
 
 import com.lmax.disruptor.ExceptionHandler;
-import com.lmax.disruptor.RingBuffer;
-import io.zookit.monitoring.FourLetterCommandRunner;
 import io.zookit.monitoring.Inspection;
-import io.zookit.monitoring.Statistics;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
-import io.zookit.pipeline.arrival.AcceptStage;
-import io.zookit.pipeline.arrival.AuthenticateStage;
+import io.zookit.monitoring.Metrics;
 import io.zookit.pipeline.arrival.ClientPort;
-import io.zookit.pipeline.arrival.RequestRing;
+import io.zookit.pipeline.cycle.ConsensusIntake;
+import io.zookit.pipeline.cycle.CycleOutput;
 import io.zookit.pipeline.cycle.DutyCycle;
-import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.inspection.Administration;
 import io.zookit.pipeline.inspection.PipelineFacts;
-import io.zookit.pipeline.limits.SizeLimits;
+import io.zookit.pipeline.inspection.PipelineMetrics;
 import io.zookit.pipeline.log.LogEvent;
-import io.zookit.pipeline.log.LogQueue;
-import io.zookit.pipeline.log.LogWaitStrategy;
-import io.zookit.pipeline.log.RecordRing;
 import io.zookit.pipeline.reload.LiveSettings;
-import io.zookit.pipeline.reload.ReloadRequests;
 import io.zookit.pipeline.schedule.CycleTimer;
 import io.zookit.pipeline.schedule.RunningTask;
 import io.zookit.pipeline.schedule.StateExecutor;
-import io.zookit.pipeline.schedule.StateTaskQueue;
+import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.Recovery;
-import io.zookit.pipeline.snapshot.Snapshots;
-import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
-import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
-import io.zookit.tree.ChildListCache;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
@@ -52,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,26 +53,17 @@ public final class Pipeline implements AutoCloseable {
     private final PipelineParts parts;
     private final String recoveryText;
     private final long recoveredZxid;
-    private final ServerRole role;
+    private final StateStages stages;
+    private final ClientStages clients;
     private final StateView view;
     private final Replica replica;
     private final StateExecutor executor;
-    private final AcceptStage accept;
-    private final AuthenticateStage authenticate;
-    private final FourLetterCommandRunner commandRunner;
-    private final Snapshots snapshots;
     private final DutyCycle cycle;
-    private final LogQueue logQueue;
     private final Workers.RingReader logReader;
     private final CycleTimer timer;
-    private final ClientPort clients;
-    private final StateTaskQueue tasks;
-    private final MemberAttributes attributes;
+    private final ClientPort port;
     private final Inspection inspection;
-    private final Statistics statistics;
     private final Administration administration;
-    private final ReloadRequests reloads;
-    private final LiveSettings live;
     private volatile boolean closed;
 
     /**
@@ -106,65 +85,74 @@ public final class Pipeline implements AutoCloseable {
         Recovery.Recovered recovered = recovery.get();
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();
-        SizeLimits sizes = options.limits().sizes();
-        ReplicaState state = new ReplicaState(
-                recovered.tree(),
-                recovered.sessions(),
-                parts.random().nextLong(),
-                new ChildListCache(sizes.childLists(), sizes.childListBytes()));
         this.executor = new StateExecutor(this::runCycle, parts.transport());
-
-        RequestRing requests = new RequestRing(options.requestRingSize());
-        EnsembleConsensus ensemble = parts.consensus() instanceof EnsembleConsensus member ? member : null;
-        int logSlots = Math.max(
-                options.logRingSize(), ensemble == null ? 1 : options.ensemble().logSlotsMin());
-        LogWaitStrategy logWait = new LogWaitStrategy();
-        // There is one producer at a time, but not always the same thread, so a single-producer ring cannot be used.
-        RingBuffer<LogEvent> log = RingBuffer.createMultiProducer(LogEvent::new, logSlots, logWait);
-        this.tasks = new StateTaskQueue(executor::schedule);
-        this.role = new ServerRole(ensemble == null);
-        // An ensemble member retains log records for learners, so each record needs its own array.
-        RecordRing records = new RecordRing(role.isStandalone() ? RecordRing.BYTES : 0);
-        this.logQueue = new LogQueue(log, logWait, records, parts.workers()::pause);
-
-        this.statistics = new Statistics();
-        long snapshotZxid = recovered.snapshotZxid();
-        statistics.snapshotWritten(
-                new SnapshotAt(snapshotZxid, parts.storage().snapshots().completedMillis(snapshotZxid)));
-        ServerContext server = new ServerContext(state, role, parts.clock(), statistics);
-        StagesBuilder stages =
-                new StagesBuilder(parts, options, server, executor, tasks, requests, logQueue, records, recovered);
-        this.accept = stages.accept;
-        this.authenticate = stages.authenticate;
-        this.commandRunner = stages.commandRunner;
-        this.snapshots = stages.snapshots;
-        this.attributes = stages.attributes;
-        this.reloads = stages.reloads;
-        this.live = stages.live;
-        this.clients = new ClientPort(parts.transport(), parts.workers());
+        this.stages = new StateStages(parts, options, executor, recovered);
+        this.clients = new ClientStages(stages);
+        this.port = new ClientPort(parts.transport(), parts.workers());
         this.timer = new CycleTimer(parts.clock(), executor::schedule, parts.workers());
-        StagesBuilder.Result built = ensemble == null
-                ? stages.standalone(timer)
-                : stages.ensemble(ensemble, timer, clients, recovery, this::fail);
-        this.replica = built.replica();
-        this.cycle = built.cycle();
-        this.view = built.view();
+        ServerContext server = stages.server;
+        EnsembleConsensus ensemble = server.consensus();
+        EnsembleStages member = ensemble == null ? null : new EnsembleStages(stages, clients, recovery);
+        this.replica = member == null
+                ? new StandaloneReplica(stages)
+                : new EnsembleReplicaAdapter(stages, member, port, this::fail);
+        this.cycle = dutyCycle(member);
 
-        PipelineFacts facts = built.facts();
-        commandRunner.setFacts(facts);
+        long startMillis = parts.clock().monotonicMillis();
+        this.view = new StateView(
+                server.state(),
+                () -> stages.forwarder.waiting() + stages.pendingConnects.size(),
+                member == null ? () -> startMillis : member.roles::sinceMillis);
+        PipelineFacts facts = new PipelineFacts(
+                options,
+                parts,
+                server,
+                clients.accept,
+                stages.sessions,
+                stages.proposals,
+                stages.apply.digests(),
+                stages.diskSpace,
+                stages.heap,
+                stages.responses.usage(),
+                member == null ? null : member.facts,
+                new Metrics(server.statistics(), stages.violations),
+                new PipelineMetrics(
+                        parts.clock(), recovered, clients.authenticate, clients.connectRate::dropProbability));
+        clients.commandRunner.setFacts(facts);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 ensemble == null ? callback -> callback.accept(null) : ensemble::facts;
         this.inspection = new Inspection(
                 facts,
                 facts.metrics(),
                 options.description().machine(),
-                stages.traceMask(),
-                query -> ensembleFacts.accept(status -> tasks.addAndSchedule(() -> query.accept(status))),
+                clients.decode.commands().traces(),
+                query -> ensembleFacts.accept(status -> stages.tasks.addAndSchedule(() -> query.accept(status))),
                 ensemble == null ? (reset, callback) -> callback.accept(List.of()) : ensemble::observers,
-                clients::bound,
-                clients::secure);
-        this.administration = new Administration(inspection, facts, stages.propose, snapshots);
-        this.logReader = parts.workers().read("log", log, stages.log, new StopOnException());
+                port::bound,
+                port::secure);
+        this.administration = new Administration(inspection, facts, stages.propose, stages.snapshots);
+        this.logReader = parts.workers().read("log", stages.logRing, stages.log, new StopOnException());
+    }
+
+    private DutyCycle dutyCycle(@Nullable EnsembleStages member) {
+        List<TimedTask> backlog = member == null
+                ? List.of(clients.slowClients)
+                : List.of(stages.leader, clients.slowClients, clients.retention);
+        List<TimedTask> timers = member == null
+                ? List.of(stages.tracker, stages.reaper)
+                : List.of(stages.leases, stages.tracker, stages.reaper, member.readOnly, stages.voterBudgets);
+        return new DutyCycle(
+                parts.clock(),
+                new ConsensusIntake(stages.tasks, stages.commit, stages.apply, stages.leader),
+                backlog,
+                clients.intake,
+                Stream.concat(timers.stream(), clients.timers.stream()).toList(),
+                stages.responses,
+                stages.diskSpace,
+                new CycleOutput(
+                        stages.logQueue, stages.replies, clients.decode.paused(), stages.snapshots, stages.proposals),
+                timer,
+                member == null ? () -> {} : stages.server.ensemble()::roundEnded);
     }
 
     /** Returns a one-line summary of the recovered state and the recovery time, for the startup log. */
@@ -179,14 +167,14 @@ public final class Pipeline implements AutoCloseable {
 
     /** Adds a value to the metric {@code jvm_pause_time_ms}. Only one thread may call this method. */
     public void recordPause(long millis) {
-        statistics.pauseMillis().add(millis);
+        stages.server.statistics().pauseMillis().add(millis);
     }
 
     /** Returns the running tasks of the threads that serve clients, excluding workers. Thread-safe. */
     public List<RunningTask> runningTasks() {
-        List<RunningTask> pieces = new ArrayList<>(accept.runningPluginCalls());
-        executor.runningTask().ifPresent(pieces::add);
-        return pieces;
+        List<RunningTask> tasks = new ArrayList<>(clients.accept.runningPluginCalls());
+        executor.runningTask().ifPresent(tasks::add);
+        return tasks;
     }
 
     /** Returns a view of the server's state, for a simulation that runs the pipeline step by step. */
@@ -201,7 +189,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Returns the server's current role, as clients see it. Thread-safe. */
     public Role role() {
-        return role.now();
+        return stages.server.role().now();
     }
 
     /**
@@ -212,11 +200,11 @@ public final class Pipeline implements AutoCloseable {
      */
     public void start(ClientAddresses addresses) {
         logReader.start();
-        snapshots.start();
+        stages.snapshots.start();
         timer.start();
         parts.consensus().start(replica, recoveredZxid);
-        clients.start(addresses, accept);
-        tasks.addAndSchedule(this::publishClientAddresses);
+        port.start(addresses, clients.accept);
+        stages.tasks.addAndSchedule(this::publishClientAddresses);
     }
 
     /** See {@link Administration#takeSnapshotToReclaim}. */
@@ -226,7 +214,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Sets the reloader that authorized clients can invoke. */
     public void reloader(ConfigReloader reloader) {
-        reloads.reloader(reloader);
+        clients.reloads.reloader(reloader);
     }
 
     /**
@@ -240,7 +228,7 @@ public final class Pipeline implements AutoCloseable {
         try {
             inspection.callOnStateThread(() -> {
                 if (decided.compareAndSet(false, true)) {
-                    live.apply(options, replaceGrants, requesterId);
+                    clients.live.apply(options, replaceGrants, requesterId);
                 }
                 return true;
             });
@@ -253,9 +241,9 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private void publishClientAddresses() {
-        InetSocketAddress secure = clients.secure().orElse(null);
-        InetSocketAddress plain = clients.bound().equals(secure) ? null : clients.bound();
-        StatusAttributes.publish(attributes, endpoint(plain), endpoint(secure));
+        InetSocketAddress secure = port.secure().orElse(null);
+        InetSocketAddress plain = port.bound().equals(secure) ? null : port.bound();
+        StatusAttributes.publish(stages.attributes, endpoint(plain), endpoint(secure));
     }
 
     private static @Nullable Endpoint endpoint(@Nullable InetSocketAddress address) {
@@ -264,7 +252,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Returns the bound TLS-only client address, if any. Thread-safe. */
     public Optional<InetSocketAddress> secureClientAddress() {
-        return clients.secure();
+        return port.secure();
     }
 
     /**
@@ -272,7 +260,7 @@ public final class Pipeline implements AutoCloseable {
      * Returns the TLS address if the server accepts only TLS, and an unresolved address before startup. Thread-safe.
      */
     public InetSocketAddress clientAddress() {
-        return clients.bound();
+        return port.bound();
     }
 
     private void runCycle() {
@@ -291,7 +279,7 @@ public final class Pipeline implements AutoCloseable {
     private void fail(String where, Throwable cause) {
         closed = true;
         releaseConsensus();
-        logQueue.end();
+        stages.logQueue.end();
         parts.fatal().stop(where, cause);
     }
 
@@ -317,19 +305,19 @@ public final class Pipeline implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        clients.close();
+        port.close();
         releaseConsensus();
         timer.close();
         administration.close();
-        reloads.close();
-        commandRunner.close();
-        authenticate.close();
+        clients.reloads.close();
+        clients.commandRunner.close();
+        clients.authenticate.close();
         parts.consensus().close();
         logReader.close();
         if (replica instanceof EnsembleReplicaAdapter ensemble) {
             ensemble.stopBookkeeping();
         }
-        snapshots.close();
+        stages.snapshots.close();
     }
 
     /** Stops the server after a disk error or a bug on the log thread, so that nothing later is acknowledged. */

@@ -25,10 +25,6 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.connection.RunQueue;
-import io.zookit.pipeline.ensemble.ForwardedWrites;
-import io.zookit.pipeline.ensemble.LeaderRequestHandler;
-import io.zookit.pipeline.ensemble.LeaderWrites;
-import io.zookit.pipeline.ensemble.LearnerRequestQueue;
 import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
 import io.zookit.pipeline.limits.ConnectionRate;
@@ -43,23 +39,23 @@ import io.zookit.pipeline.log.DiskSpaceMonitor;
 import io.zookit.pipeline.log.LogGrowthCounter;
 import io.zookit.pipeline.log.RecordRing;
 import io.zookit.pipeline.prepare.AdmissionControl;
+import io.zookit.pipeline.prepare.ConnectHandler;
+import io.zookit.pipeline.prepare.LeaderRequestHandler;
+import io.zookit.pipeline.prepare.LearnerRequestQueue;
 import io.zookit.pipeline.prepare.RequestRouter;
-import io.zookit.pipeline.propose.LocalWrites;
+import io.zookit.pipeline.prepare.WritePath;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
-import io.zookit.pipeline.propose.WritePath;
 import io.zookit.pipeline.reply.ResponseSequencer;
-import io.zookit.pipeline.session.ConnectHandler;
-import io.zookit.pipeline.session.EnsembleSessionReplication;
-import io.zookit.pipeline.session.EnsembleSessionResumer;
-import io.zookit.pipeline.session.LocalSessions;
+import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.pipeline.session.SessionLeases;
 import io.zookit.pipeline.session.SessionLifecycle;
-import io.zookit.pipeline.session.SessionMoves;
-import io.zookit.pipeline.session.SessionReplication;
+import io.zookit.pipeline.session.SessionOwners;
+import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.pipeline.snapshot.DigestLog;
+import io.zookit.pipeline.state.MemberChannel;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
@@ -80,7 +76,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.Supplier;
 
 /** The pipeline components of ensemble member 1, driven by the test: without threads, and with a consensus that only records calls. */
 public final class PipelineFixture {
@@ -99,15 +94,16 @@ public final class PipelineFixture {
     public final ResponseSequencer responses;
     public final RequestForwarder forwarder;
     public final LeaderRequestHandler leader;
-    public final LocalSessions localSessions;
+    public final SessionTracker tracker;
     public final SessionLifecycle sessions;
     public final ConnectHandler connects;
     public final RunQueue runQueue = new RunQueue();
     public final OutstandingProposals proposals;
-    public final Supplier<WritePath> writes;
-    public final EnsembleSessionResumer resumer;
+    public final WritePath writes;
+    public final SessionOwners owners;
+    public final MemberChannel channel;
     public final SessionLeases leases;
-    public final SessionMoves moves;
+    public final PendingConnects pendingConnects;
     public final ApplyStage apply;
     public final ProposeStage propose;
     public final TxnFactory txnFactory;
@@ -124,7 +120,7 @@ public final class PipelineFixture {
         Statistics statistics = new Statistics();
         ExactExpiry expiry = new ExactExpiry();
         SessionIds ids = new SessionIds(1, 1);
-        server = new ServerContext(state, role, clock, statistics);
+        server = new ServerContext(state, role, clock, statistics, consensus);
         AccessControl access = new AccessControl(Map.of(), true);
         RequestLimits limits = new RequestLimits(0, 0, false, violations);
         DataLimit dataLimit = new DataLimit(violations);
@@ -141,40 +137,26 @@ public final class PipelineFixture {
         proposals = new OutstandingProposals(server, memory, 100, new LogGrowthCounter(0, 0), 0);
         propose = new ProposeStage(server, consensus, proposals, false, new RecordRing(0));
         txnFactory = new TxnFactory(state, access, limits, dataLimit, false, 1 << 20, consensus::changeMembers);
-        forwarder = new RequestForwarder(server, consensus, proposals, responses, ids);
+        forwarder = new RequestForwarder(server, proposals, responses, ids);
+        owners = new SessionOwners(server, scope, ids, expiry, proposals, propose, replies);
         leader = new LeaderRequestHandler(
                 server,
-                consensus,
                 proposals,
                 propose,
                 txnFactory,
-                replies,
-                expiry,
-                ids,
-                scope,
+                owners,
                 new Operations(),
                 new LearnerRequestQueue(memory, violations));
-        WritePath leaderWrites =
-                new LeaderWrites(new LocalWrites(txnFactory, propose, proposals, responses), leader, forwarder);
-        WritePath forwardedWrites = new ForwardedWrites(forwarder, responses, replies, () -> false);
-        writes = () -> role.forwards() ? forwardedWrites : leaderWrites;
-        localSessions = new LocalSessions(server, scope, expiry, ids, writes, replies);
-
-        leases = new SessionLeases(server, consensus, runQueue);
-        SessionReplication replication = new EnsembleSessionReplication(role, leader, forwarder, leases);
-        sessions = new SessionLifecycle(
-                server, localSessions, replication, proposals, propose, responses, replies, expiry, passwords);
-        moves = new SessionMoves(server, sessions, forwarder, leader, replies, ids);
-        resumer = new EnsembleSessionResumer(state, role, sessions, localSessions, moves, forwarder, leader, replies);
+        writes = new WritePath(role, txnFactory, propose, proposals, forwarder, responses, replies, () -> false);
+        channel = new MemberChannel(server);
+        leases = new SessionLeases(server, channel, owners, runQueue);
+        tracker = new SessionTracker(server, expiry, leases, proposals, propose, replies);
+        pendingConnects = new PendingConnects(replies, passwords);
+        sessions = new SessionLifecycle(server, scope, ids, pendingConnects, tracker, owners, forwarder, replies);
         connects = new ConnectHandler(
                 server,
                 sessions,
-                localSessions,
-                resumer,
-                writes,
                 replies,
-                ids,
-                passwords,
                 new ConnectRateLimiter(new TokenBucket(ConnectionRate.UNLIMITED, new Random(1)), violations),
                 dataLimit,
                 options(DecodeStageTest.options()));
@@ -183,7 +165,6 @@ public final class PipelineFixture {
                 proposals,
                 responses,
                 sessions,
-                moves::applied,
                 new EventAccess(access, violations),
                 new DigestLog(true, true),
                 AuditLog.off());
@@ -194,8 +175,7 @@ public final class PipelineFixture {
                 violations,
                 new RateLimits(RateRules.NONE, new UserNames(access), new RateReport(violations)),
                 replies);
-        router = new RequestRouter(role, sessions, admission, localSessions, writes, responses);
-        turn();
+        router = new RequestRouter(role, sessions, admission, writes, responses);
     }
 
     /** With a timeout that sessions can live with. */
@@ -239,10 +219,6 @@ public final class PipelineFixture {
         }
     }
 
-    public void turn() {
-        sessions.beginCycle(clock.monotonicMillis());
-    }
-
     /** A client with a new session, as far as this server gives one at once. */
     public Client open() {
         return connect(0, new byte[0]);
@@ -261,6 +237,10 @@ public final class PipelineFixture {
         return client;
     }
 
+    public boolean owns(ClientConnection connection) {
+        return connection.ownsSession(role.term());
+    }
+
     /** The connection of a client is gone. */
     public void lose(Client client) {
         client.connection.markClosed();
@@ -270,14 +250,13 @@ public final class PipelineFixture {
     /** Time passes, and no client sends anything. */
     public void pass(long millis) {
         clock.forward(millis);
-        turn();
-        sessions.expire(clock.monotonicMillis());
+        tracker.run(clock.monotonicMillis());
     }
 
     /** A client has shown itself. */
     public void touch(Client client) {
-        sessions.markActive(client.connection);
-        sessions.touchActive();
+        tracker.markActive(client.connection);
+        tracker.touchActive();
     }
 
     /** A request that may be forwarded. */
@@ -309,7 +288,7 @@ public final class PipelineFixture {
 
     /** A client asks for a write; whether it was settled without another server. */
     public boolean write(Client client, OpCode code, byte[] body) {
-        Request request = localSessions.filter(client.connection, request(code, 1, body));
+        Request request = sessions.filter(client.connection, request(code, 1, body));
         if (!(request instanceof WriteRequest<?> write)) {
             responses.respondOrQueue(client.connection, request, InFlight.AT_FRONT);
             return true;

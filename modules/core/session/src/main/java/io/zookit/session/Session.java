@@ -1,50 +1,161 @@
 package io.zookit.session;
 
 import io.zookit.model.Check;
+import io.zookit.session.SessionTransitions.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client session. A session outlives its connections: without one, it stays alive until its timeout elapses.
+ * A client session at one server: a state machine that executes the table in {@code SessionTransitions}. A session
+ * outlives its connections: without one, it stays alive until its timeout elapses.
+ *
+ * <p>A <em>term</em> is the period between two changes of the server's role. Times are on the monotonic clock.
  *
  * <p>Not thread-safe.
  *
  * @param <C> the connection type; connections are compared by identity
  */
 public final class Session<C> {
+    /** A lease lasts 5/16 of the timeout: one third, less a margin for clocks that run at different rates. */
+    private static final long LEASE_NANOS_PER_TIMEOUT_MILLI = 1_000_000 * 5 / 16;
+
+    private static final long REVOKED = Long.MIN_VALUE;
+    private static final long WAIVED = Long.MAX_VALUE;
+
     private final long id;
     private int timeoutMillis;
     private int loggedTimeoutMillis;
-    private boolean local;
-    private boolean closing;
+
+    // Only apply() changes these.
+    private SessionState state;
     private @Nullable C connection;
     private int generation;
+    private int term;
+    private long leaseEndNanos = WAIVED;
 
-    private Session(long id, int timeoutMillis, boolean local) {
+    Session(long id, int timeoutMillis, SessionState state) {
         Check.state(id != 0, "0 is the id of no session");
         this.id = id;
         this.timeoutMillis = timeoutMillis;
         this.loggedTimeoutMillis = timeoutMillis;
-        this.local = local;
+        this.state = state;
     }
 
-    /**
-     * Creates a global session, which is replicated to all servers of an ensemble.
-     *
-     * @param id the session id, not 0
-     * @param timeoutMillis the negotiated timeout
-     */
-    static <C> Session<C> global(long id, int timeoutMillis) {
-        return new Session<>(id, timeoutMillis, false);
-    }
-
-    /**
-     * Creates a local session, which exists on one server only.
-     *
-     * @param id the session id, not 0
-     * @param timeoutMillis the negotiated timeout
-     */
+    /** Creates a local session. {@link SessionTable#add(long, int)} creates a global one. */
     public static <C> Session<C> local(long id, int timeoutMillis) {
-        return new Session<>(id, timeoutMillis, true);
+        return new Session<>(id, timeoutMillis, SessionState.LOCAL);
+    }
+
+    // ---- events
+
+    /**
+     * Handles an event that has no method of its own below.
+     *
+     * @return the connection that has lost the session and must be closed, or {@code null}
+     */
+    public @Nullable C on(SessionEvent event) {
+        C before = connection;
+        apply(event, null, term, REVOKED);
+        return before == connection ? null : before;
+    }
+
+    /**
+     * Attaches a new connection, whose password the caller has verified.
+     *
+     * @param fencing whether the leader uses session fencing
+     * @param connectNanos when the connect request was processed
+     * @return the connection that has lost the session and must be closed, or {@code null}
+     */
+    public @Nullable C onAttached(C newer, int currentTerm, boolean fencing, long connectNanos) {
+        C before = connection;
+        apply(fencing ? SessionEvent.ATTACHED : SessionEvent.ATTACHED_UNFENCED, newer, currentTerm, connectNanos);
+        return before == connection ? null : before;
+    }
+
+    /** Detaches a closed connection, and returns whether it was the attached one. */
+    public boolean onDisconnected(C closed) {
+        return closed == connection && apply(SessionEvent.DISCONNECTED, null, term, REVOKED);
+    }
+
+    /** Renews the lease from the time of a connection's activity. Returns false if the renewal is obsolete. */
+    public boolean onLeaseRenewed(C active, long activeNanos) {
+        return active == connection && apply(SessionEvent.LEASE_RENEWED, null, term, activeNanos);
+    }
+
+    /** Lets a connection continue in a new term. Returns false if the caller must close it instead. */
+    public boolean onRoleStarted(C kept, int newTerm, boolean knowsAllMoves) {
+        SessionEvent event = knowsAllMoves ? SessionEvent.ROLE_STARTED : SessionEvent.ROLE_STARTED_AFTER_GAP;
+        return kept == connection && apply(event, null, newTerm, REVOKED);
+    }
+
+    private boolean apply(SessionEvent event, @Nullable C newer, int newTerm, long leaseStartNanos) {
+        Transition transition = SessionTransitions.find(state, event);
+        if (transition == null) {
+            return false;
+        }
+        state = transition.to();
+        switch (transition.connection()) {
+            case UNCHANGED -> {}
+            case FENCE, ATTACH -> {
+                generation++;
+                connection = newer;
+                term = newTerm;
+            }
+            case DETACH -> connection = null;
+            case RETAIN -> term = newTerm;
+        }
+        leaseEndNanos = switch (transition.lease()) {
+            case UNCHANGED -> leaseEndNanos;
+            case GRANT -> leaseStartNanos + timeoutMillis * LEASE_NANOS_PER_TIMEOUT_MILLI;
+            case REVOKE -> REVOKED;
+            case WAIVE -> WAIVED;
+        };
+        return true;
+    }
+
+    // ---- queries
+
+    /** Returns whether the connection that was attached in the given {@link #generation} may start a request. */
+    public boolean accepts(int connectionGeneration, int currentTerm) {
+        return connectionGeneration == generation && currentTerm == term && state != SessionState.LOCAL_CLOSED;
+    }
+
+    /** Returns whether the server may respond to a request that it received at the given time. */
+    public boolean hasLeaseAt(long receivedNanos) {
+        return receivedNanos <= leaseEndNanos;
+    }
+
+    /** Returns whether responses depend on a lease. */
+    public boolean needsLease() {
+        return leaseEndNanos != WAIVED;
+    }
+
+    /** Returns the fencing token of the latest connection. It changes whenever the connections are fenced. */
+    public int generation() {
+        return generation;
+    }
+
+    /** Returns the attached connection, or {@code null} if the client is disconnected or at another server. */
+    public @Nullable C connection() {
+        return connection;
+    }
+
+    public SessionState state() {
+        return state;
+    }
+
+    public boolean isLocal() {
+        return state == SessionState.LOCAL || state == SessionState.LOCAL_CLOSED;
+    }
+
+    public boolean isUpgrading() {
+        return state == SessionState.UPGRADING || state == SessionState.UPGRADING_CLOSING;
+    }
+
+    /** Returns whether the session is closing or closed, so that its writes fail with {@code SESSION_EXPIRED}. */
+    public boolean isClosing() {
+        return state == SessionState.CLOSING
+                || state == SessionState.UPGRADING_CLOSING
+                || state == SessionState.LOCAL_CLOSED;
     }
 
     /** Returns the session id, which is never 0. */
@@ -72,100 +183,8 @@ public final class Session<C> {
         loggedTimeoutMillis = logged;
     }
 
-    /**
-     * Returns whether this is a local session. A local session exists on one server only, is created and closed without
-     * a transaction, and owns no ephemeral znodes.
-     */
-    public boolean isLocal() {
-        return local;
-    }
-
-    /** Upgrades this session to a global one, once its creation has been proposed. */
-    public void becomeGlobal() {
-        local = false;
-    }
-
-    /** Reverts an upgrade whose transaction will never be committed. */
-    public void becomeLocal() {
-        local = true;
-    }
-
-    /**
-     * Returns whether the session is being closed. Further requests of a closing session fail with
-     * {@code SESSION_EXPIRED}.
-     */
-    public boolean isClosing() {
-        return closing;
-    }
-
-    /**
-     * Marks the session as closing, because its close has been proposed or, for a local session, because it has ended.
-     */
-    public void markClosing() {
-        closing = true;
-    }
-
-    /**
-     * Clears the closing mark because the proposed close will not be applied. Either the next leader proposes the close
-     * again, or the client continues to use the session.
-     */
-    public void stayOpen() {
-        closing = false;
-    }
-
-    /** Returns the current connection, or {@code null} if the client is disconnected or connected to another server. */
-    public @Nullable C connection() {
-        return connection;
-    }
-
-    /**
-     * Attaches a new connection to the session. The caller must have verified the client's password.
-     *
-     * @return the previous connection, which the caller must close; {@code null} if there was none
-     */
-    public @Nullable C attach(C newer) {
-        C before = revoke();
-        connection = newer;
-        return before;
-    }
-
-    /**
-     * Revokes the session from every connection that has served it so far, including closed ones whose requests are
-     * still queued.
-     *
-     * @return the current connection, which the caller must close; {@code null} if there is none
-     */
-    public @Nullable C revoke() {
-        C before = connection;
-        connection = null;
-        generation++;
-        return before;
-    }
-
-    /**
-     * Returns a number that changes with every {@link #attach} and {@link #revoke}. Only a connection that was attached
-     * in the current generation may act for the session.
-     */
-    public int generation() {
-        return generation;
-    }
-
-    /**
-     * Detaches a closed connection. Does nothing if the session has already moved to another connection.
-     *
-     * @return whether the given connection was the current one
-     */
-    public boolean detach(C gone) {
-        if (connection != gone) {
-            return false;
-        }
-        connection = null;
-        return true;
-    }
-
-    /** Returns the id in hexadecimal and the timeout, for log messages. */
     @Override
     public String toString() {
-        return "session 0x" + Long.toHexString(id) + " (" + timeoutMillis + " ms" + (closing ? ", closing)" : ")");
+        return "session 0x" + Long.toHexString(id) + " (" + timeoutMillis + " ms" + (isClosing() ? ", closing)" : ")");
     }
 }

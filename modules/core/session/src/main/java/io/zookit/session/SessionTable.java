@@ -31,7 +31,7 @@ public final class SessionTable<C> implements Iterable<Session<C>> {
      * @param timeoutMillis the negotiated timeout
      */
     public Session<C> add(long id, int timeoutMillis) {
-        return add(Session.global(id, timeoutMillis));
+        return add(new Session<>(id, timeoutMillis, SessionState.GLOBAL));
     }
 
     /**

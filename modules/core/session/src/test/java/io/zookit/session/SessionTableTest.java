@@ -34,8 +34,8 @@ class SessionTableTest {
     @Test
     void aReplayedBeginningBeginsAnew() {
         Session<String> session = table.add(7, 4_000);
-        session.attach("c");
-        session.markClosing();
+        session.onAttached("c", 0, false, 0);
+        session.on(SessionEvent.CLOSE_REQUESTED);
         Session<String> again = table.add(7, 5_000);
         assertNotSame(session, again);
         assertSame(again, table.find(7));
@@ -45,32 +45,10 @@ class SessionTableTest {
     }
 
     @Test
-    void aNewConnectionTakesTheSessionOver() {
-        Session<String> session = table.add(7, 4_000);
-        assertNull(session.attach("first"));
-        assertEquals("first", session.attach("second"));
-        assertEquals("second", session.connection());
-        session.timeoutMillis(9_000);
-        assertEquals(9_000, session.timeoutMillis());
-    }
-
-    @Test
-    void theEndOfAnOldConnectionDoesNotDetachTheNewOne() {
-        Session<String> session = table.add(7, 4_000);
-        session.attach("first");
-        session.attach("second");
-        assertFalse(session.detach("first"));
-        assertEquals("second", session.connection());
-        assertTrue(session.detach("second"));
-        assertNull(session.connection());
-        assertFalse(session.detach("second"));
-    }
-
-    @Test
     void connectionsAreComparedByIdentity() {
         Session<String> session = table.add(7, 4_000);
-        session.attach(new String("same"));
-        assertFalse(session.detach(new String("same")));
+        session.onAttached(new String("same"), 0, false, 0);
+        assertFalse(session.onDisconnected(new String("same")));
         assertEquals("same", session.connection());
     }
 
@@ -78,8 +56,8 @@ class SessionTableTest {
     void upgradeKeepsTheSameSessionObject() {
         Session<String> session = Session.local(7, 4_000);
         assertTrue(session.isLocal());
-        session.attach("c");
-        session.becomeGlobal();
+        session.onAttached("c", 0, false, 0);
+        session.on(SessionEvent.UPGRADE_APPLIED);
         assertFalse(session.isLocal());
         assertSame(session, table.add(session));
         assertSame(session, table.find(7));
@@ -91,15 +69,6 @@ class SessionTableTest {
     void zeroIsNoSession() {
         assertThrows(IllegalStateException.class, () -> table.add(0, 4_000));
         assertThrows(IllegalStateException.class, () -> Session.local(0, 4_000));
-    }
-
-    @Test
-    void anEndThatIsNotAppliedLeavesTheSessionOpen() {
-        Session<String> session = table.add(7, 4_000);
-        session.markClosing();
-        assertTrue(session.isClosing());
-        session.stayOpen();
-        assertFalse(session.isClosing());
     }
 
     @Test
@@ -125,7 +94,7 @@ class SessionTableTest {
     void toStringShowsHexIdAndTimeout() {
         Session<String> session = table.add(0x1234_abcdL, 4_000);
         assertEquals("session 0x1234abcd (4000 ms)", session.toString());
-        session.markClosing();
+        session.on(SessionEvent.CLOSE_REQUESTED);
         assertEquals("session 0x1234abcd (4000 ms, closing)", session.toString());
     }
 }

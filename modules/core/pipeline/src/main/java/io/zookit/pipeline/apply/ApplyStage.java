@@ -23,7 +23,6 @@ import io.zookit.watch.WatchEventType;
 import io.zookit.watch.WatchTable;
 import io.zookit.wire.LoggedTxn;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * The APPLY stage. Applies committed transactions to the state in zxid order. Watch events are written before any
@@ -42,22 +41,15 @@ public final class ApplyStage {
     private final OutstandingProposals proposals;
     private final ResponseSequencer responses;
     private final SessionLifecycle sessions;
-    private final BiConsumer<TxnHeader, Txn.Rejected> rejectionListener;
     private final WatchTrigger trigger;
     private final DigestLog digests;
     private final AuditLog audit;
 
-    /**
-     * Creates the stage.
-     *
-     * @param rejectionListener receives each applied error transaction, which in an ensemble may record a session move
-     */
     public ApplyStage(
             ServerContext server,
             OutstandingProposals proposals,
             ResponseSequencer responses,
             SessionLifecycle sessions,
-            BiConsumer<TxnHeader, Txn.Rejected> rejectionListener,
             EventAccess access,
             DigestLog digests,
             AuditLog audit) {
@@ -68,7 +60,6 @@ public final class ApplyStage {
         this.proposals = proposals;
         this.responses = responses;
         this.sessions = sessions;
-        this.rejectionListener = rejectionListener;
         this.trigger = new WatchTrigger(state.watches(), access, statistics);
         this.digests = digests;
         this.audit = audit;
@@ -130,13 +121,7 @@ public final class ApplyStage {
         if (recorded != null) {
             digests.compare(header.zxid(), recorded, state.tree().digest());
         }
-        if (txn instanceof Txn.CreateSession open) {
-            sessions.opened(header.sessionId(), open.timeoutMillis(), write);
-        } else if (txn instanceof Txn.CloseSession) {
-            sessions.closed(header.sessionId(), write);
-        } else if (txn instanceof Txn.Rejected rejected) {
-            rejectionListener.accept(header, rejected);
-        }
+        sessions.applied(header, txn, write.connection());
         if (write.connection() != null) {
             responses.release(write.connection());
         }

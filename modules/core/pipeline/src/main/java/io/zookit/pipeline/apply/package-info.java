@@ -1,4 +1,4 @@
-/** The APPLY stage: applies committed transactions to the state and triggers watches. */
+/** The COMMIT and APPLY stages, which apply committed transactions to the state and trigger watches. */
 @NullMarked
 package io.zookit.pipeline.apply;
 

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * A client connection, as the state thread sees it: its session, identities, pending requests and output. Its
  * transport thread owns the {@link #input}, and the authentication threads own the {@link #exchange}.
  *
- * <p>Not thread-safe, except for the methods that only read a final field or state otherwise.
+ * <p>Other threads use only those two objects, the transport, the memory charge and {@link #isClosed}, unless a method
+ * states otherwise.
  */
 public final class ClientConnection implements Caller, CommandClient {
 
@@ -43,13 +44,12 @@ public final class ClientConnection implements Caller, CommandClient {
     private final OpenExchange exchange = new OpenExchange();
     private final ConnectionMemory memory = new ConnectionMemory();
 
+    // Used only by the state thread.
     private @Nullable Handshake handshake;
     private final ConnectionActivity activity = new ConnectionActivity();
     private @Nullable Session<ClientConnection> session;
 
-    private int term;
     private int generation;
-    private long leaseEndNanos = Long.MAX_VALUE;
     private volatile List<Id> identities;
     /** Created lazily, because most connections never authenticate. */
     private @Nullable AuthInfo authInfo;
@@ -150,15 +150,20 @@ public final class ClientConnection implements Caller, CommandClient {
         return session;
     }
 
-    /**
-     * Binds the connection to a session.
-     *
-     * @param term the current term of the server's role
-     */
-    public void session(Session<ClientConnection> opened, int term) {
-        session = opened;
-        this.term = term;
-        generation = opened.generation();
+    /** Binds the connection to the session that has just attached it. */
+    public void session(Session<ClientConnection> attached) {
+        session = attached;
+        generation = attached.generation();
+    }
+
+    /** Returns whether the requests of this connection may act for its session in the given term, even after a close. */
+    public boolean ownsSession(int term) {
+        return session != null && !abandoned && session.accepts(generation, term);
+    }
+
+    /** Returns whether this connection has a local session, which cannot have moved to another member. */
+    public boolean hasLocalSession() {
+        return session != null && session.isLocal();
     }
 
     /** Returns whether this is the latest connection of its session at this server, even if it has been closed since. */
@@ -171,7 +176,7 @@ public final class ClientConnection implements Caller, CommandClient {
      * respond to that request.
      */
     public boolean hasLeaseAt(long receivedNanos) {
-        return receivedNanos <= leaseEndNanos;
+        return session == null || session.hasLeaseAt(receivedNanos);
     }
 
     /** Adds a received request to the queue. */
@@ -190,7 +195,7 @@ public final class ClientConnection implements Caller, CommandClient {
      * leader.
      */
     public boolean mayOvertake(Request request) {
-        if (request.code() != OpCode.PING || leaseEndNanos == Long.MAX_VALUE || session == null) {
+        if (request.code() != OpCode.PING || session == null || !session.needsLease()) {
             return false;
         }
         Request oldest =
@@ -199,16 +204,6 @@ public final class ClientConnection implements Caller, CommandClient {
                 && oldest.needsLeader()
                 && request.receivedNanos() - oldest.receivedNanos()
                         >= TimeUnit.MILLISECONDS.toNanos(session.timeoutMillis()) / 8;
-    }
-
-    /** Sets the end of the lease on the monotonic clock. A connection needs no lease until this is called. */
-    public void leaseEndNanos(long nanos) {
-        leaseEndNanos = nanos;
-    }
-
-    /** Returns the term of the server's role in which the connection was bound to its session. */
-    public int term() {
-        return term;
     }
 
     /** Returns the negotiated options, or {@code null} until the connect request has been handled. */

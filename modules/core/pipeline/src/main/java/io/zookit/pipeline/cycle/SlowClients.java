@@ -8,7 +8,7 @@ import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.prepare.StartConditions;
 import io.zookit.pipeline.schedule.TimedTask;
-import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.session.Session;
 import java.util.Comparator;
 
@@ -36,7 +36,7 @@ public final class SlowClients implements TimedTask {
     private final PausedConnections paused;
     private final RunQueue runQueue;
     private final StartConditions conditions;
-    private final SessionLifecycle sessions;
+    private final SessionTracker sessions;
     private final LimitListener limits;
     private long nextCheckMillis = Long.MIN_VALUE;
     private long memoryGrants;
@@ -47,7 +47,7 @@ public final class SlowClients implements TimedTask {
             PausedConnections paused,
             RunQueue runQueue,
             StartConditions conditions,
-            SessionLifecycle sessions,
+            SessionTracker sessions,
             LimitListener limits) {
         this.unread = unread;
         this.paused = paused;

@@ -16,7 +16,7 @@ import io.zookit.model.TxnHeader;
  */
 public final class MoveRecords {
     /** The operation code with which a learner forwards a move. The body is the negotiated timeout. No client can send it. */
-    static final int OP_CODE = 1001;
+    public static final int OP_CODE = 1001;
 
     private static final int COUNTER_BITS = 22;
 
@@ -24,10 +24,10 @@ public final class MoveRecords {
      * The token logged for a move to a learner that does not support session fencing. It differs from every value that
      * {@link #token} returns.
      */
-    static final int NO_TOKEN = Integer.MIN_VALUE | 1 << COUNTER_BITS;
+    public static final int NO_TOKEN = Integer.MIN_VALUE | 1 << COUNTER_BITS;
 
-    static final Txn MOVED = new Txn.Rejected(ErrorCode.SESSION_MOVED.code());
-    static final Txn EXPIRED = new Txn.Rejected(ErrorCode.SESSION_EXPIRED.code());
+    public static final Txn MOVED = new Txn.Rejected(ErrorCode.SESSION_MOVED.code());
+    public static final Txn EXPIRED = new Txn.Rejected(ErrorCode.SESSION_EXPIRED.code());
 
     private MoveRecords() {}
 
@@ -36,8 +36,13 @@ public final class MoveRecords {
         return Integer.MIN_VALUE | serverByte << (COUNTER_BITS + 1) | (counter & ((1 << COUNTER_BITS) - 1));
     }
 
+    /** Returns whether a transaction has a token instead of a client's xid. */
+    public static boolean hasToken(TxnHeader header) {
+        return header.cxid() < 0;
+    }
+
     /** Returns whether a transaction records a move. */
     public static boolean isMove(TxnHeader header, Txn.Rejected txn) {
-        return header.cxid() < 0 && txn.code() == ErrorCode.SESSION_MOVED.code();
+        return hasToken(header) && txn.code() == ErrorCode.SESSION_MOVED.code();
     }
 }

@@ -7,7 +7,6 @@ import io.zookit.monitoring.Statistics;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
@@ -16,7 +15,6 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
-import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
@@ -31,27 +29,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests from a learner to its leader and matches each result to its request. A write comes back from the leader
- * as a transaction ({@link ForwardedCxids}). A sync completes when all earlier transactions have been applied
- * here. A session resumes when the leader has confirmed that the session is still valid.
+ * as a transaction ({@link ForwardedCxids}). A sync completes when all earlier transactions have been applied here.
  *
- * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
- * A <em>move</em> is a transaction that transfers a session to a new connection (see {@code SessionMoves}). A forwarded
- * write is <em>orphaned</em> if its connection closes before its transaction arrives.
+ * <p>A forwarded write is <em>orphaned</em> if its connection closes before its transaction arrives.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class RequestForwarder {
-    /**
-     * If the leader does not renew session leases (see {@code SessionLeases}), the activity of a session is reported at
-     * most once in this many milliseconds.
-     */
-    private static final int TOUCH_INTERVAL_MILLIS = 50;
 
     /** The body of a sync request for the root. */
     private static final byte[] SYNC_ROOT = {0, 0, 0, 1, '/'};
 
     private final ReplicaState state;
-    private final EnsembleConsensus consensus;
+    private final ServerContext server;
     private final OutstandingProposals proposals;
     private final ResponseSequencer responses;
     private final ServerRole role;
@@ -65,30 +55,19 @@ public final class RequestForwarder {
     /** By session, the zxid of the newest move that is logged and not yet applied. */
     private final Map<Long, Long> loggedMoves = new HashMap<>();
 
-    /** The connections that are waiting for their session's creation to be applied, by session id. */
-    private final Map<Long, ClientConnection> opening = new HashMap<>();
-    /** The connections that are waiting for the leader to revalidate their session, by session id. */
-    private final Map<Long, ArrayDeque<PendingResume>> resuming = new HashMap<>();
-
     public RequestForwarder(
-            ServerContext server,
-            EnsembleConsensus consensus,
-            OutstandingProposals proposals,
-            ResponseSequencer responses,
-            SessionIds ids) {
+            ServerContext server, OutstandingProposals proposals, ResponseSequencer responses, SessionIds ids) {
+
         this.state = server.state();
         this.role = server.role();
         this.clock = server.clock();
         this.statistics = server.statistics();
-        this.consensus = consensus;
+        this.server = server;
         this.proposals = proposals;
         this.responses = responses;
         this.orphans = new OrphanedWrites(responses);
         this.cxids = new ForwardedCxids(role, ids.serverByte(), (int) clock.wallMillis());
     }
-
-    /** A connection that is resuming a session, and its negotiated timeout. */
-    public record PendingResume(ClientConnection connection, int timeoutMillis) {}
 
     // ---- writes
 
@@ -98,7 +77,7 @@ public final class RequestForwarder {
         connection.waiting().add(write);
         connection.forwardedWrites().add(write);
         proposals.addForwarded(1);
-        consensus.forward(forwarded(connection, request, write.cxid()));
+        server.ensemble().forward(forwarded(connection, request, write.cxid()));
         if (Objects.requireNonNull(connection.session(), "session").connection() != connection) {
             // The connection's close was processed before this request, so track the write as orphaned.
             disconnected(connection);
@@ -176,8 +155,10 @@ public final class RequestForwarder {
         orphans.forget(move.sessionId());
     }
 
-    /** Forgets the moves that have been truncated from the log. */
-    public void discardMovesAfter(long zxid) {
+    /** Discards the proposals that are not in the log. Their clients wait for the next role, as for a forwarded write. */
+    public void discardProposalsAfter(long zxid) {
+        responses.abandon(proposals.queue(), ClientConnection::isClosed);
+        proposals.endEpoch(zxid);
         loggedMoves.values().removeIf(move -> move > zxid);
     }
 
@@ -195,30 +176,32 @@ public final class RequestForwarder {
         connection.waiting().add(sync);
         syncs.add(sync);
         if (role.leads()) {
-            consensus.sync();
+            server.ensemble().sync();
         } else {
-            consensus.forward(forwarded(connection, request, sync.cxid()));
+            server.ensemble().forward(forwarded(connection, request, sync.cxid()));
         }
     }
 
-    /**
-     * Delays the responses of a new connection until this server has applied the writes forwarded by the session's
-     * earlier connections.
-     */
-    public void awaitForwardedWrites(ClientConnection connection) {
+    /** Delays the responses of a new connection until the writes of the session's earlier connections are applied. */
+    public void awaitEarlierWrites(ClientConnection connection) {
+        long inFlightZxid = proposals.newestInFlight(connection.sessionId());
+        if (inFlightZxid != 0) {
+            responses.awaitApplied(connection, inFlightZxid);
+        }
         if (role.forwards() && orphans.has(connection.sessionId())) {
             InFlight barrier = InFlight.barrier(connection);
             connection.waiting().add(barrier);
             syncs.add(barrier);
-            consensus.forward(new ForwardedRequest(
-                    connection.sessionId(), cxids.next(0), OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+            server.ensemble()
+                    .forward(new ForwardedRequest(
+                            connection.sessionId(), cxids.next(0), OpCode.SYNC.code(), SYNC_ROOT, List.of()));
         }
     }
 
     /** Starts the first sync of a learner's role, on behalf of this server. The callback is dropped if the role ends. */
     public void syncFirst(Runnable callback) {
         afterFirstSync = callback;
-        consensus.forward(new ForwardedRequest(0, 0, OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+        server.ensemble().forward(new ForwardedRequest(0, 0, OpCode.SYNC.code(), SYNC_ROOT, List.of()));
     }
 
     /** Returns whether a closed connection still has writes at the leader. */
@@ -243,79 +226,26 @@ public final class RequestForwarder {
 
     // ---- sessions
 
-    /** Requests a new session from the leader, and registers the connection that waits for it. */
-    public void open(ClientConnection connection, long sessionId, int timeoutMillis) {
-        awaitOpened(sessionId, connection);
-        create(sessionId, timeoutMillis);
-    }
-
     /** Requests that the leader create a global session. */
     public void create(long sessionId, int timeoutMillis) {
-        consensus.forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null));
+        server.ensemble()
+                .forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null));
     }
 
     /** Requests that the leader log the move of a session to this server. */
     public void move(long sessionId, int timeoutMillis, int token) {
         statistics.countResumed();
-        consensus.forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body(timeoutMillis), null));
+        server.ensemble()
+                .forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body(timeoutMillis), null));
     }
 
     private static byte[] body(int timeoutMillis) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(timeoutMillis).array();
     }
 
-    /** Closes the connections that are still trying to resume a session, because a newer one replaces them. */
-    public void supersede(long sessionId, ReplyStage replies) {
-        ArrayDeque<PendingResume> clients = resuming.get(sessionId);
-        if (clients != null) {
-            for (PendingResume client : clients) {
-                replies.disconnect(client.connection());
-            }
-        }
-    }
-
-    /** Removes and returns the connection that waits for a newly created session, or {@code null} if there is none. */
-    @Nullable
-    public ClientConnection opened(long sessionId) {
-        return opening.remove(sessionId);
-    }
-
-    /** Requests that the leader revalidate a session that a client is resuming. */
-    public void resume(ClientConnection connection, long sessionId, int timeoutMillis) {
-        resuming.computeIfAbsent(sessionId, unused -> new ArrayDeque<>())
-                .add(new PendingResume(connection, timeoutMillis));
-        statistics.countResumed();
-        consensus.revalidate(sessionId, timeoutMillis);
-    }
-
-    /** Removes and returns the oldest pending revalidation of a session, or {@code null} if there is none. */
-    @Nullable
-    public PendingResume revalidated(long sessionId) {
-        ArrayDeque<PendingResume> clients = resuming.get(sessionId);
-        PendingResume oldest = clients == null ? null : clients.poll();
-        if (clients != null && clients.isEmpty()) {
-            resuming.remove(sessionId);
-        }
-        return oldest;
-    }
-
-    /** Registers a connection that gets its connect response when the session's creation is applied here. */
-    public void awaitOpened(long sessionId, ClientConnection connection) {
-        opening.put(sessionId, connection);
-    }
-
-    /** Reports session activity to the leader, at a limited rate. */
-    public void touched(Session<ClientConnection> session, ClientConnection connection) {
-        long nowMillis = clock.monotonicMillis();
-        if (nowMillis >= connection.activity().nextReportMillis) {
-            connection.activity().nextReportMillis = nowMillis + TOUCH_INTERVAL_MILLIS;
-            consensus.touched(session.id(), session.timeoutMillis());
-        }
-    }
-
-    /** Returns the number of clients that are waiting for a session or a sync. */
+    /** Returns the number of clients that are waiting for a sync. */
     public int waiting() {
-        return opening.size() + resuming.size() + syncs.size();
+        return syncs.size();
     }
 
     /**
@@ -329,22 +259,14 @@ public final class RequestForwarder {
         orphans.end();
     }
 
-    /** Discards the pending requests when the role ends, and closes the connections that are waiting for a session. */
-    public void end(ReplyStage replies) {
-        for (ClientConnection connection : opening.values()) {
-            replies.close(connection);
-        }
-        for (ArrayDeque<PendingResume> clients : resuming.values()) {
-            clients.forEach(client -> replies.close(client.connection()));
-        }
+    /** Discards the pending syncs when the role ends. */
+    public void end() {
         for (InFlight sync : syncs) {
             ClientConnection connection = sync.connection();
             if (connection != null && (connection.isClosed() || connection.isAbandoned())) {
                 responses.abandon(connection);
             }
         }
-        opening.clear();
-        resuming.clear();
         syncs.clear();
         afterFirstSync = null;
     }

@@ -1,7 +1,4 @@
-/**
- * Request forwarding within an ensemble. {@link io.zookit.pipeline.ensemble.RequestForwarder} forwards requests to the
- * leader, and {@link io.zookit.pipeline.ensemble.LeaderRequestHandler} handles them there.
- */
+/** Forwarding of requests to the leader, and the attributes that the members of an ensemble share. */
 @NullMarked
 package io.zookit.pipeline.ensemble;
 

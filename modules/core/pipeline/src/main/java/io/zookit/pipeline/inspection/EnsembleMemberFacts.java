@@ -2,7 +2,6 @@ package io.zookit.pipeline.inspection;
 
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.pipeline.ensemble.DigestReports;
-import io.zookit.pipeline.ensemble.LeaderRequestHandler;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.memory.VoterBudgets;
@@ -10,6 +9,7 @@ import io.zookit.pipeline.role.ConfigNodeUpdater;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.MemberController;
 import io.zookit.pipeline.role.RoleTransitions;
+import io.zookit.pipeline.session.SessionOwners;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.status.MemberStatus;
 import java.util.Objects;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class EnsembleMemberFacts {
     private final ServerContext server;
     private final RoleTransitions roles;
-    private final LeaderRequestHandler leader;
+    private final SessionOwners owners;
     private final ConfigNodeUpdater configNode;
     private final ElectionHistory elections;
     private final MemberController controller;
@@ -29,7 +29,7 @@ public final class EnsembleMemberFacts {
     public EnsembleMemberFacts(
             ServerContext server,
             RoleTransitions roles,
-            LeaderRequestHandler leader,
+            SessionOwners owners,
             ConfigNodeUpdater configNode,
             ElectionHistory elections,
             MemberController controller,
@@ -37,7 +37,7 @@ public final class EnsembleMemberFacts {
             VoterBudgets budgets) {
         this.server = server;
         this.roles = roles;
-        this.leader = leader;
+        this.owners = owners;
         this.configNode = configNode;
         this.elections = elections;
         this.controller = controller;
@@ -65,7 +65,7 @@ public final class EnsembleMemberFacts {
     }
 
     void writeTo(Measurements measurements) {
-        measurements.put("revalidate_count", leader.revalidations());
+        measurements.put("revalidate_count", owners.revalidationCount());
         measurements.put("looking_count", roles.lookingCount());
         measurements.put("unavailable_time", roles.unavailableMillis());
         measurements.put("leader_unavailable_time", roles.unavailableMillis());

@@ -2,10 +2,8 @@ package io.zookit.pipeline.inspection;
 
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.monitoring.Metrics;
-import io.zookit.monitoring.QuotaMetrics;
 import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.metrics.Measurements;
-import io.zookit.monitoring.metrics.Summary;
 import io.zookit.monitoring.usage.ConnectionWatchCount;
 import io.zookit.monitoring.usage.UsageSamples;
 import io.zookit.monitoring.words.ConnectionFacts;
@@ -14,17 +12,16 @@ import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.operation.Caller;
 import io.zookit.pipeline.arrival.AcceptStage;
-import io.zookit.pipeline.arrival.AuthenticateStage;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.log.DiskSpaceMonitor;
 import io.zookit.pipeline.memory.HeapMonitor;
-import io.zookit.pipeline.session.ConnectHandler;
-import io.zookit.pipeline.session.LocalSessions;
+import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.DigestLog;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionTable;
@@ -49,36 +46,37 @@ import org.jspecify.annotations.Nullable;
 public record PipelineFacts(
         PipelineOptions options,
         PipelineParts parts,
-        ReplicaState state,
-        ServerRole role,
+        ServerContext server,
         AcceptStage accept,
-        AuthenticateStage authenticate,
-        ConnectHandler connects,
-        LocalSessions localSessions,
+        SessionLifecycle lifecycle,
         OutstandingProposals proposals,
         DigestLog digestLog,
         DiskSpaceMonitor diskSpace,
         HeapMonitor heap,
         UsageSamples usage,
         @Nullable EnsembleMemberFacts ensemble,
-        Statistics statistics,
         Metrics metrics,
-        StartFacts start)
+        PipelineMetrics pipelineMetrics)
         implements ServerFacts {
     /** The deadline that the expiry plugin returns for a session that it no longer tracks. */
     private static final long ENDING = -1;
 
-    /**
-     * Values recorded at startup.
-     *
-     * @param beganMillis the startup time on the monotonic clock
-     * @param wallOffsetMillis the wall clock time minus the monotonic time at startup
-     * @param replayed the number of transactions replayed from the log
-     * @param snapshotMillis the time taken to load the snapshot
-     * @param tookMillis the total recovery time
-     */
-    public record StartFacts(
-            long beganMillis, long wallOffsetMillis, long replayed, long snapshotMillis, long tookMillis) {}
+    ReplicaState state() {
+        return server.state();
+    }
+
+    ServerRole role() {
+        return server.role();
+    }
+
+    Statistics statistics() {
+        return server.statistics();
+    }
+
+    @Override
+    public void writeTo(Measurements measurements) {
+        pipelineMetrics.writeTo(measurements, this);
+    }
 
     @Override
     public String version() {
@@ -87,12 +85,12 @@ public record PipelineFacts(
 
     @Override
     public boolean serves() {
-        return role.serves();
+        return role().serves();
     }
 
     @Override
     public boolean isDraining() {
-        return role.isDraining();
+        return role().isDraining();
     }
 
     @Override
@@ -102,22 +100,22 @@ public record PipelineFacts(
 
     @Override
     public String mode() {
-        return role.readsOnly() ? "read-only" : parts.consensus().mode();
+        return role().readsOnly() ? "read-only" : parts.consensus().mode();
     }
 
     @Override
     public long logHangsMillis() {
-        return statistics.logHang().millis(parts.clock());
+        return statistics().logHang().millis(parts.clock());
     }
 
     @Override
     public boolean readsOnly() {
-        return role.readsOnly();
+        return role().readsOnly();
     }
 
     @Override
     public @Nullable String peerState() {
-        return role.isStandalone() || !role.serves() ? null : role.roleName() + " - broadcast";
+        return role().isStandalone() || !role().serves() ? null : role().roleName() + " - broadcast";
     }
 
     @Override
@@ -127,27 +125,27 @@ public record PipelineFacts(
 
     @Override
     public @Nullable ProposalSizes proposalSizes() {
-        return role.leads() && !role.isStandalone() ? statistics.proposalSizes() : null;
+        return role().leads() && !role().isStandalone() ? statistics().proposalSizes() : null;
     }
 
     @Override
     public long lastZxid() {
-        return state.tree().lastZxid();
+        return state().tree().lastZxid();
     }
 
     @Override
     public Latency latency() {
-        return statistics.latency();
+        return statistics().latency();
     }
 
     @Override
     public long received() {
-        return statistics.received();
+        return statistics().received();
     }
 
     @Override
     public long sent() {
-        return statistics.sent();
+        return statistics().sent();
     }
 
     @Override
@@ -162,7 +160,7 @@ public record PipelineFacts(
 
     @Override
     public int nodeCount() {
-        return state.tree().nodeCount() + 1;
+        return state().tree().nodeCount() + 1;
     }
 
     @Override
@@ -170,52 +168,12 @@ public record PipelineFacts(
         return metrics.lines(this, machine);
     }
 
-    @Override
-    public void writeTo(Measurements measurements) {
-        QuotaMetrics.writeTo(measurements, state.tree());
-        measurements.put("ttl_node_created_count", state.tree().ttlZnodesCreated());
-        measurements.put("ttl_node_deleted_count", state.tree().ttlZnodesDeleted());
-        measurements.put(
-                "response_packet_get_children_cache_hits", state.childLists().hits());
-        measurements.put(
-                "response_packet_get_children_cache_misses", state.childLists().misses());
-        measurements.put("ephemerals_count", state.tree().ephemeralCount());
-        measurements.put("approximate_data_size", state.tree().approximateDataBytes());
-        measurements.put("global_sessions", state.sessions().size());
-        measurements.put("local_sessions", state.localSessions().size());
-        measurements.put("uptime", parts.clock().monotonicMillis() - start.beganMillis());
-        measurements.put("digest_mismatches_count", digestLog.comparison().mismatches());
-        measurements.put("bytes_received_count", bytesReceived() - statistics.bytesBeforeReset());
-        measurements.put("auth_failed_count", authenticate.denials());
-        measurements.put("connection_drop_probability", connects.dropProbability());
-        measurements.put("startup_txns_loaded", once(start.replayed()));
-        measurements.put("startup_snap_load_time", once(start.snapshotMillis()));
-        measurements.put("startup_txns_load_time", once(start.tookMillis() - start.snapshotMillis()));
-        measurements.put("dbinittime", once(start.tookMillis()));
-        heap.writeTo(measurements);
-        historyMillis().ifPresent(millis -> measurements.put("history_reach_seconds", millis / 1000));
-        long room = diskSpace.bytesBeforeFloor();
-        if (room != Long.MAX_VALUE) {
-            measurements.put("bytes_before_free_space_floor", room);
-        }
-        if (ensemble != null) {
-            ensemble.writeTo(measurements);
-        }
-    }
-
     /** Returns how far back the history reaches, or empty if that is unknown. */
     OptionalLong historyMillis() {
-        long since = statistics.historyStartMillis();
+        long since = statistics().historyStartMillis();
         return since < 0
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, parts.clock().wallMillis() - since));
-    }
-
-    /** Returns a summary of one sample, for a value that is measured only at startup. */
-    private static Summary once(long value) {
-        Summary summary = new Summary();
-        summary.add(value);
-        return summary;
     }
 
     @Override
@@ -243,7 +201,7 @@ public record PipelineFacts(
                 : new Service(
                         session.id(),
                         counted.lastOperation(),
-                        connection.acceptedMillis() + start.wallOffsetMillis(),
+                        pipelineMetrics.wallMillis(connection.acceptedMillis()),
                         session.timeoutMillis(),
                         counted.lastXid(),
                         counted.lastZxid(),
@@ -254,12 +212,12 @@ public record PipelineFacts(
 
     @Override
     public @Nullable Map<Long, List<Long>> localSessionsByExpiry() {
-        return localSessions.opensLocal() ? byExpiry(state.localSessions()) : null;
+        return lifecycle.opensLocal() ? byExpiry(state().localSessions()) : null;
     }
 
     @Override
     public @Nullable Map<Long, List<Long>> sessionsByExpiry() {
-        return role.leads() ? byExpiry(state.sessions()) : null;
+        return role().leads() ? byExpiry(state().sessions()) : null;
     }
 
     private Map<Long, List<Long>> byExpiry(SessionTable<ClientConnection> sessions) {
@@ -274,7 +232,7 @@ public record PipelineFacts(
     @Override
     public SortedMap<Long, Integer> sessionTimeouts() {
         SortedMap<Long, Integer> timeouts = new TreeMap<>();
-        state.sessions().forEach(session -> timeouts.put(session.id(), session.timeoutMillis()));
+        state().sessions().forEach(session -> timeouts.put(session.id(), session.timeoutMillis()));
         return timeouts;
     }
 
@@ -301,26 +259,26 @@ public record PipelineFacts(
 
     @Override
     public Set<Long> ephemeralOwners() {
-        return Set.copyOf(state.tree().ephemeralsBySession().keySet());
+        return Set.copyOf(state().tree().ephemeralsBySession().keySet());
     }
 
     @Override
     public List<String> ephemerals(long sessionId) {
-        return List.copyOf(state.tree().ephemerals(sessionId));
+        return List.copyOf(state().tree().ephemerals(sessionId));
     }
 
     @Override
     public WatchTotals watchTotals() {
-        WatchTable<Caller> watches = state.watches();
+        WatchTable<Caller> watches = state().watches();
         return new WatchTotals(watches.watcherCount(), watches.pathCount(), watches.watchCount());
     }
 
     @Override
     public Stream<SessionWatches> watchesBySession() {
         return accept.connections().stream()
-                .filter(connection -> state.watches().watchCount(connection) > 0)
+                .filter(connection -> state().watches().watchCount(connection) > 0)
                 .map(connection -> new SessionWatches(
-                        connection.sessionId(), state.watches().paths(connection)));
+                        connection.sessionId(), state().watches().paths(connection)));
     }
 
     @Override
@@ -335,12 +293,12 @@ public record PipelineFacts(
 
     @Override
     public Stream<PathWatches> watchesByPath() {
-        return state.watches().paths().stream().map(this::watchesOf).filter(watches -> !watches.sessionIds()
+        return state().watches().paths().stream().map(this::watchesOf).filter(watches -> !watches.sessionIds()
                 .isEmpty());
     }
 
     private PathWatches watchesOf(String path) {
-        Collection<Caller> watchers = state.watches().watchers(path);
+        Collection<Caller> watchers = state().watches().watchers(path);
         return new PathWatches(path, watchers.stream().map(Caller::sessionId).toList());
     }
 
@@ -351,12 +309,12 @@ public record PipelineFacts(
 
     @Override
     public SnapshotAt lastSnapshot() {
-        return statistics.lastSnapshot();
+        return statistics().lastSnapshot();
     }
 
     @Override
     public void resetServer() {
-        statistics.reset(bytesReceived());
+        statistics().reset(bytesReceived());
     }
 
     @Override
@@ -365,11 +323,11 @@ public record PipelineFacts(
     }
 
     /** Returns the total bytes received in requests and four-letter commands. */
-    private long bytesReceived() {
+    long bytesReceived() {
         long bytes = 0;
         for (ClientConnection connection : accept.connections()) {
             bytes += connection.input().receivedBytes();
         }
-        return statistics.bytesReceived(bytes);
+        return statistics().bytesReceived(bytes);
     }
 }

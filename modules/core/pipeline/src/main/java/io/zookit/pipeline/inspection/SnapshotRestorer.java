@@ -8,6 +8,7 @@ import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.snapshot.SnapshotTree;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.session.Session;
+import io.zookit.session.SessionEvent;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.tree.DataTree;
@@ -153,7 +154,7 @@ final class SnapshotRestorer {
             long id = sessions.remove();
             Session<ClientConnection> session = facts.state().sessions().find(id);
             if (session != null && !session.isClosing()) {
-                session.markClosing();
+                session.on(SessionEvent.CLOSE_REQUESTED);
                 propose.propose(
                         propose.nextHeader(id, 0),
                         CloseSessionOperation.end(facts.state().pending(), id));

@@ -3,7 +3,6 @@ package io.zookit.pipeline.log;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.Sequence;
 import io.zookit.monitoring.Statistics;
-import io.zookit.pipeline.setup.FatalErrorHandler;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.storage.TransactionLog;
@@ -18,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the server apply those transactions and propose new ones, which need free slots. By itself, the Disruptor would
  * release the slots only at the end of a batch, which may span several syncs.
  *
- * <p>An exception stops the server (see {@link FatalErrorHandler}), because nothing may be acknowledged after a failed write.
+ * <p>An exception stops the server (see {@code FatalErrorHandler}), because nothing may be acknowledged after a failed write.
  */
 public final class LogStage implements EventHandler<LogEvent> {
     /** A batch that reaches this size is synced early, to bound response latency. */

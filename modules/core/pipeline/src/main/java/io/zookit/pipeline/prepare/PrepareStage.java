@@ -11,7 +11,6 @@ import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.connection.RequestQueue.Authentication;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.reply.ResponseSequencer;
-import io.zookit.pipeline.session.ConnectHandler;
 import io.zookit.wire.ConnectRequest;
 import java.util.Objects;
 

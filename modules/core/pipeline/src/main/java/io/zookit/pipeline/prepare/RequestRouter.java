@@ -5,16 +5,13 @@ import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.propose.WritePath;
 import io.zookit.pipeline.reply.ResponseSequencer;
-import io.zookit.pipeline.session.LocalSessions;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.state.ServerRole;
-import java.util.function.Supplier;
 
 /**
- * Routes a request. A read gets its response here, and a write or a sync takes the {@link WritePath} of the current
- * role. Before that, the request passes once through a series of checks, any of which may reject it.
+ * Routes a request. A read gets its response here, and a write or a sync takes the {@link WritePath}.
+ * Before that, the request passes once through a series of checks, any of which may reject it.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -22,26 +19,18 @@ public final class RequestRouter {
     private final ServerRole role;
     private final SessionLifecycle sessions;
     private final AdmissionControl admission;
-    private final LocalSessions localSessions;
-    private final Supplier<WritePath> writes;
+    private final WritePath writes;
     private final ResponseSequencer responses;
 
-    /**
-     * Creates the router.
-     *
-     * @param writes supplies the write path of the current role
-     */
     public RequestRouter(
             ServerRole role,
             SessionLifecycle sessions,
             AdmissionControl admission,
-            LocalSessions localSessions,
-            Supplier<WritePath> writes,
+            WritePath writes,
             ResponseSequencer responses) {
         this.role = role;
         this.sessions = sessions;
         this.admission = admission;
-        this.localSessions = localSessions;
         this.writes = writes;
         this.responses = responses;
     }
@@ -49,21 +38,22 @@ public final class RequestRouter {
     /** Executes a request. For a write, the caller has checked that a proposal credit is available. */
     public void route(ClientConnection connection, Request received) {
         // If another connection has taken over the session, the request is dropped without a response.
-        Request request =
-                sessions.owns(connection) ? admission.admit(connection, received, responses.cycleNanos()) : null;
+        Request request = connection.ownsSession(role.term())
+                ? admission.admit(connection, received, responses.cycleNanos())
+                : null;
         if (request == null) {
             responses.done(connection, received);
             return;
         }
-        request = localSessions.filter(connection, request);
+        request = sessions.filter(connection, request);
         if (!request.needsLeader()) {
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
         } else if (role.readsOnly()) {
             responses.respondOrQueue(connection, request.refused(ErrorCode.NOT_READ_ONLY), InFlight.AT_FRONT);
         } else if (request instanceof WriteRequest<?> write) {
-            writes.get().write(connection, write);
+            writes.write(connection, write);
         } else {
-            writes.get().sync(connection, request);
+            writes.sync(connection, request);
         }
     }
 }

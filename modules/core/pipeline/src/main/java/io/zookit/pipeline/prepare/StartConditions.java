@@ -13,7 +13,7 @@ import io.zookit.pipeline.connection.RequestQueue.Authentication;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.reply.ResponseSequencer;
-import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.spi.ServerClock;
 import java.util.Iterator;
@@ -47,7 +47,7 @@ public final class StartConditions {
 
     private final RunQueue runQueue;
     private final OutstandingProposals proposals;
-    private final SessionLifecycle sessions;
+    private final SessionTracker sessions;
     private final ResponseSequencer responses;
     private final OutboundBufferTracker unread;
     private final MemoryAccount memory;
@@ -70,7 +70,7 @@ public final class StartConditions {
     public StartConditions(
             RunQueue runQueue,
             OutstandingProposals proposals,
-            SessionLifecycle sessions,
+            SessionTracker sessions,
             ResponseSequencer responses,
             OutboundBufferTracker unread,
             MemoryAccount memory,

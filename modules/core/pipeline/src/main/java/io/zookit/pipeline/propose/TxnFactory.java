@@ -13,6 +13,7 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.session.Session;
+import io.zookit.session.SessionEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,7 @@ public final class TxnFactory {
             return rejected(ErrorCode.INVALID_ACL);
         }
         if (txn instanceof Txn.CloseSession) {
-            session.markClosing();
+            session.on(SessionEvent.CLOSE_REQUESTED);
         }
         return request.finish(
                 dataLimit.admit(state.pending(), header, txn, state.sessions().size()));

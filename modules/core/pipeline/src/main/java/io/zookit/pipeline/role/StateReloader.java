@@ -1,11 +1,13 @@
 package io.zookit.pipeline.role;
 
 import io.zookit.pipeline.apply.ApplyStage;
-import io.zookit.pipeline.commit.CommitStage;
+import io.zookit.pipeline.apply.CommitStage;
+import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.snapshot.Recovery;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.tree.DataTree;
@@ -23,6 +25,7 @@ public final class StateReloader {
 
     private final ReplicaState state;
     private final EnsembleConsensus consensus;
+    private final RequestForwarder forwarder;
     private final RoleTransitions roles;
     private final ApplyStage apply;
     private final OutstandingProposals proposals;
@@ -37,8 +40,8 @@ public final class StateReloader {
      * @param recovery rebuilds the state from the storage
      */
     public StateReloader(
-            ReplicaState state,
-            EnsembleConsensus consensus,
+            ServerContext server,
+            RequestForwarder forwarder,
             RoleTransitions roles,
             ApplyStage apply,
             OutstandingProposals proposals,
@@ -46,8 +49,9 @@ public final class StateReloader {
             ConfigNodeUpdater configNode,
             Snapshots snapshots,
             Supplier<Recovery.Recovered> recovery) {
-        this.state = state;
-        this.consensus = consensus;
+        this.state = server.state();
+        this.consensus = server.ensemble();
+        this.forwarder = forwarder;
         this.roles = roles;
         this.apply = apply;
         this.proposals = proposals;
@@ -65,7 +69,7 @@ public final class StateReloader {
         if (state.tree().lastZxid() > lastZxid) {
             reload();
         } else {
-            roles.discardProposalsAfter(lastZxid);
+            forwarder.discardProposalsAfter(lastZxid);
             consensus.stateReloaded();
         }
     }

@@ -132,7 +132,6 @@ public final class Snapshots implements AutoCloseable {
      * @param rollLog requests a new log file
      * @param syncedZxid supplies the zxid of the last log sync, on any thread
      * @param announce schedules a cycle of the state thread
-     * @param announceTaken called by the worker when it has completed a snapshot
      */
     public Snapshots(
             ServerContext server,
@@ -142,7 +141,6 @@ public final class Snapshots implements AutoCloseable {
             Runnable rollLog,
             LongSupplier syncedZxid,
             Runnable announce,
-            Runnable announceTaken,
             Workers workers,
             RandomGenerator random,
             SnapshotOptions options) {
@@ -157,7 +155,7 @@ public final class Snapshots implements AutoCloseable {
         this.syncedZxid = syncedZxid;
         this.recoveredZxid = state.tree().lastZxid();
         this.announce = announce;
-        this.announceTaken = announceTaken;
+        this.announceTaken = isStandalone ? () -> {} : server.ensemble()::snapshotTaken;
         this.workers = workers;
         this.random = random;
         this.options = options;

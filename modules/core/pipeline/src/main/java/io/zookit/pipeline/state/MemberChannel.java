@@ -17,15 +17,15 @@ import java.util.function.UnaryOperator;
  * quorum has confirmed the leader. Used only by the state thread, unless documented otherwise.
  */
 public final class MemberChannel {
-    private final EnsembleConsensus consensus;
+    private final ServerContext server;
     private final ServerRole role;
     private final Map<Integer, UnaryOperator<ChannelMessage>> handlers = new HashMap<>();
     private final ArrayDeque<Consumer<ChannelMessage>> pending = new ArrayDeque<>();
     private volatile Set<Integer> leaderTypes = Set.of();
 
-    public MemberChannel(EnsembleConsensus consensus, ServerRole role) {
-        this.consensus = consensus;
-        this.role = role;
+    public MemberChannel(ServerContext server) {
+        this.server = server;
+        this.role = server.role();
     }
 
     /** Registers the leader's handler of a request type. Call while the pipeline is built. The handler must not throw. */
@@ -57,14 +57,14 @@ public final class MemberChannel {
         if (role.leads()) {
             requestReceived(EnsembleConsensus.LOCAL, request);
         } else {
-            consensus.sendRequest(request);
+            server.ensemble().sendRequest(request);
         }
     }
 
     public void requestReceived(long learner, ChannelMessage request) {
         if (role.leads()) {
             UnaryOperator<ChannelMessage> handler = Objects.requireNonNull(handlers.get(request.type()));
-            consensus.sendResponse(learner, handler.apply(request));
+            server.ensemble().sendResponse(learner, handler.apply(request));
         }
     }
 

@@ -8,10 +8,10 @@ import java.util.Locale;
  * The server's current role. Only the state thread changes it; any thread may read the role.
  *
  * <p>The period between two role changes is called a <em>term</em>. Each client connection belongs to one term. When
- * the role changes, {@code RoleTransitions} moves connections to the new term where possible.
+ * the role changes, {@code ConnectionRetention} moves connections to the new term where possible.
  *
  * <p>With <em>session fencing</em>, the leader logs a transaction whenever a session moves to a new connection, and
- * renews the leases under which servers respond to clients. See {@code SessionMoves} and {@code SessionLeases}.
+ * renews the leases under which servers respond to clients. See {@code SessionTransitions}.
  */
 public final class ServerRole {
     private final boolean standalone;

@@ -57,7 +57,7 @@ class RequestSchedulerTest {
     private final StartConditions conditions = new StartConditions(
             fixture.runQueue,
             fixture.proposals,
-            fixture.sessions,
+            fixture.tracker,
             fixture.responses,
             unread,
             fixture.memory,
@@ -78,7 +78,7 @@ class RequestSchedulerTest {
             clock);
     private final PausedConnections paused = new PausedConnections(fixture.memory);
     private final SlowClients slowClients =
-            new SlowClients(unread, paused, fixture.runQueue, conditions, fixture.sessions, fixture.violations);
+            new SlowClients(unread, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);
     private final List<ClientConnection> emptied = new ArrayList<>();
     private int xid;
 
@@ -140,7 +140,7 @@ class RequestSchedulerTest {
     @ValueSource(ints = {1, 200})
     void aPingOvertakesStalledWritesWhileTheSessionHasALease(int writes) {
         Client client = open();
-        client.connection.leaseEndNanos(Long.MAX_VALUE - 1);
+        client.connection.session().onLeaseRenewed(client.connection, Long.MAX_VALUE / 2);
         for (int i = 0; i < writes; i++) {
             Operation<?> create = new Operations().find(OpCode.CREATE.code());
             ByteBuffer body = ByteBuffer.wrap(PipelineFixture.create("/n" + i, false));
@@ -152,7 +152,7 @@ class RequestSchedulerTest {
         receive(client, fixture.receive(OpCode.PING));
         assertEquals(1, responses(client));
 
-        client.connection.leaseEndNanos(Long.MIN_VALUE);
+        client.connection.session().onLeaseRenewed(client.connection, Long.MIN_VALUE);
         receive(client, fixture.receive(OpCode.PING));
         assertEquals(1, responses(client));
     }
@@ -214,7 +214,7 @@ class RequestSchedulerTest {
     void aLearnerForwardsWritesBehindAnyBacklogOfTheLeadersTransactions() {
         Client client = open();
         fixture.role.become(Role.FOLLOWING, 1);
-        fixture.sessions.retain(client.connection);
+        fixture.sessions.retain(client.connection, true);
         for (int i = 0; i < 500; i++) {
             fixture.logFromLeader(77, i, new Txn.Rejected(-1));
         }

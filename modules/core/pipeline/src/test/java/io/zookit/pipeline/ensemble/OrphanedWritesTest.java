@@ -128,7 +128,7 @@ class OrphanedWritesTest {
     @Test
     void capacityIsReleasedOnLeaderChange() {
         leavesBehind(7, "/a");
-        fixture.forwarder.end(fixture.replies);
+        fixture.forwarder.end();
         fixture.forwarder.clearOrphans();
         assertEquals(0, fixture.memory.clientBytes());
     }

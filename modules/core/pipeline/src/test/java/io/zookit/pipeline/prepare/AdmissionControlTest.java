@@ -163,9 +163,9 @@ class AdmissionControlTest {
         for (boolean hasOthers : new boolean[] {false, true}) {
             AdmissionControl step =
                     new AdmissionControl(Limits.none(), diskSpace, hasOthers, violations, rates, replies);
-            connection.session(Session.local(1, 1_000), 0);
+            connection.session(Session.local(1, 1_000));
             assertFalse(refusal(step, create).endsConnectionAfter(ErrorCode.OK));
-            connection.session(new SessionTable<ClientConnection>().add(2, 1_000), 0);
+            connection.session(new SessionTable<ClientConnection>().add(2, 1_000));
             assertEquals(hasOthers, refusal(step, create).endsConnectionAfter(ErrorCode.OK));
         }
     }
@@ -303,7 +303,7 @@ class AdmissionControlTest {
     void aRequestIsStaleWhenItHasWaitedLongerThanItsSessionsTimeout() {
         AdmissionControl step = step(0, new Staleness(false, true));
         assertTrue(isAdmitted(step, OpCode.CREATE, Long.MAX_VALUE), "it has no session yet");
-        connection.session(new SessionTable<ClientConnection>().add(7, 20), 0);
+        connection.session(new SessionTable<ClientConnection>().add(7, 20));
         assertTrue(isAdmitted(step, OpCode.CREATE, 25 * MILLI));
         assertFalse(isAdmitted(step, OpCode.CREATE, 25 * MILLI + 1));
         assertTrue(isAdmitted(step, OpCode.CLOSE_SESSION, 25 * MILLI + 1));

@@ -40,7 +40,6 @@ class RequestRouterTest {
                 fixture.role,
                 fixture.sessions,
                 new AdmissionControl(options.limits(), diskSpace, true, violations, rates, fixture.replies),
-                fixture.localSessions,
                 fixture.writes,
                 fixture.responses);
     }

@@ -39,7 +39,7 @@ class ContainerReaperTest {
     private final ManualClock clock = new ManualClock(-100_000);
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
     private final ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
-    private final ServerContext server = new ServerContext(state, leading(), clock, new Statistics());
+    private final ServerContext server = new ServerContext(state, leading(), clock, new Statistics(), null);
     private final OutstandingProposals proposals =
             new OutstandingProposals(server, Accounts.unlimited(), CREDITS, new LogGrowthCounter(0, 0), 0);
     private final ProposeStage propose =

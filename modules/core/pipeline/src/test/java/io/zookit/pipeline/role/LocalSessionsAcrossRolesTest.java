@@ -12,6 +12,7 @@ import io.zookit.model.Txn;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.session.ConnectionRetention;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.spi.consensus.Role;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocalSessionsAcrossRolesTest {
     private final PipelineFixture fixture = new PipelineFixture(SessionScope.LOCAL_UNTIL_EPHEMERAL);
     private final Set<ClientConnection> connections = new HashSet<>();
-    private final RoleTransitions transitions = RoleTransitionsTest.transitions(fixture, connections);
+    private final ConnectionRetention retention = RoleTransitionsTest.retention(fixture, connections);
+    private final RoleTransitions transitions = RoleTransitionsTest.transitions(fixture, retention);
     private Client client;
 
     @BeforeEach
@@ -53,7 +55,7 @@ class LocalSessionsAcrossRolesTest {
     void theSessionKeepsItsConnectionEvenIfAnEpochWasMissed() {
         loseLeader();
         follow(3);
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
     }
 
     @Test
@@ -71,7 +73,7 @@ class LocalSessionsAcrossRolesTest {
     void anIdleSessionContinuesAtOnceUnderTheSameLeader() {
         loseLeader();
         follow(1);
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
     }
 
     /** That leader may still execute the writes that it received over the lost connection. */
@@ -81,10 +83,10 @@ class LocalSessionsAcrossRolesTest {
         loseLeader();
         follow(1);
         assertEquals(OpCode.SYNC.code(), fixture.consensus.lastForwarded().opCode());
-        assertTrue(transitions.waitsForLeader(client.connection));
+        assertTrue(retention.waitsForLeader(client.connection));
         assertTrue(client.connection.queue().isEmpty());
         fixture.forwarder.synced();
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
         assertEquals(OpCode.CREATE, client.connection.queue().first().code());
     }
 
@@ -113,8 +115,8 @@ class LocalSessionsAcrossRolesTest {
     void theConnectionWaitsLongerForALeaderThanOthers() {
         loseLeader();
         waitForLeader(1);
-        assertTrue(transitions.waitsForLeader(client.connection));
-        assertFalse(transitions.waitsForLeader(new Client().connection));
+        assertTrue(retention.waitsForLeader(client.connection));
+        assertFalse(retention.waitsForLeader(new Client().connection));
         waitForLeader(3);
         assertTrue(client.transport.isClosed());
         assertNotNull(fixture.state.findSession(client.sessionId()));
@@ -122,7 +124,7 @@ class LocalSessionsAcrossRolesTest {
 
     private void waitForLeader(int periods) {
         fixture.clock.forward((long) periods * EnsembleOptions.DEFAULT.leaderWaitMillis());
-        transitions.run(fixture.clock.monotonicMillis());
+        retention.run(fixture.clock.monotonicMillis());
     }
 
     @ParameterizedTest
@@ -134,7 +136,7 @@ class LocalSessionsAcrossRolesTest {
         connections.add(resumed.connection);
         assertEquals(1, resumed.connection.waitingCount());
         loseLeader();
-        transitions.discardProposalsAfter(0);
+        fixture.forwarder.discardProposalsAfter(0);
         follow(nextEpoch);
         fixture.forwarder.synced();
         assertEquals(0, resumed.connection.waitingCount());
@@ -146,7 +148,7 @@ class LocalSessionsAcrossRolesTest {
         requestUpgrade();
         loseLeader();
         follow(2);
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
         assertTrue(client.connection.session().isLocal());
         assertTrue(client.connection.hasLeaseAt(Long.MAX_VALUE));
     }
@@ -157,7 +159,7 @@ class LocalSessionsAcrossRolesTest {
         loseLeader();
         fixture.logFromLeader(client.sessionId(), 0, new Txn.CreateSession(PipelineFixture.TIMEOUT_MILLIS));
         follow(2);
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
         assertFalse(client.connection.session().isLocal());
         assertFalse(client.connection.hasLeaseAt(fixture.clock.monotonicNanos()));
     }

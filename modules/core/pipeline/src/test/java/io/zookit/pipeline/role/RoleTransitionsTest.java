@@ -16,6 +16,7 @@ import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.ensemble.MoveRecords;
+import io.zookit.pipeline.session.ConnectionRetention;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.spi.consensus.Role;
@@ -37,27 +38,37 @@ class RoleTransitionsTest {
 
     private final PipelineFixture fixture = new PipelineFixture();
     private final Set<ClientConnection> connections = new HashSet<>();
-    private final RoleTransitions transitions = transitions(fixture, connections);
+    private final ConnectionRetention retention = retention(fixture, connections);
+    private final RoleTransitions transitions = transitions(fixture, retention);
 
-    static RoleTransitions transitions(PipelineFixture fixture, Set<ClientConnection> connections) {
+    static ConnectionRetention retention(PipelineFixture fixture, Set<ClientConnection> connections) {
+        return new ConnectionRetention(
+                fixture.server,
+                EnsembleOptions.DEFAULT,
+                connections,
+                fixture.sessions,
+                fixture.forwarder,
+                fixture.proposals,
+                fixture.responses,
+                fixture.runQueue,
+                fixture.replies);
+    }
+
+    static RoleTransitions transitions(PipelineFixture fixture, ConnectionRetention retention) {
 
         ContainerReaper reaper =
                 new ContainerReaper(fixture.server, fixture.proposals, fixture.propose, new ReaperPolicy(60_000, 1, 0));
         return new RoleTransitions(
                 fixture.server,
-                connections,
                 fixture.apply,
                 fixture.proposals,
-                fixture.responses,
-                fixture.runQueue,
-                fixture.replies,
-                fixture.sessions,
-                fixture.moves,
                 fixture.forwarder,
                 fixture.leader,
+                fixture.channel,
+                fixture.sessions,
+                retention,
                 reaper,
-                new ReadOnlyMode(fixture.role, EnsembleOptions.NEVER),
-                EnsembleOptions.DEFAULT);
+                new ReadOnlyMode(fixture.role, EnsembleOptions.NEVER));
     }
 
     /** Starts a role with session fencing, in the epoch directly after the previous one. */
@@ -101,7 +112,7 @@ class RoleTransitionsTest {
         connections.remove(gone.connection);
         endRole();
         fixture.clock.forward(EnsembleOptions.DEFAULT.leaderWaitMillis());
-        transitions.run(fixture.clock.monotonicMillis());
+        retention.run(fixture.clock.monotonicMillis());
         assertEquals(0, gone.connection.memory().requestBytes());
         assertEquals(0, there.connection.memory().requestBytes());
     }
@@ -110,12 +121,12 @@ class RoleTransitionsTest {
     void clientStaysConnectedInTheNextRole() {
         Client client = open();
         endRole();
-        assertTrue(transitions.waitsForLeader(new Client().connection));
-        assertFalse(fixture.sessions.owns(client.connection));
+        assertTrue(retention.waitsForLeader(new Client().connection));
+        assertFalse(fixture.owns(client.connection));
         begin(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
-        assertFalse(transitions.waitsForLeader(new Client().connection));
+        assertFalse(retention.waitsForLeader(new Client().connection));
         assertFalse(client.transport.isClosed());
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
     }
 
     @Test
@@ -159,7 +170,7 @@ class RoleTransitionsTest {
         begin(Role.FOLLOWING, 3, decided);
         assertEquals(0, client.connection.waitingCount());
         assertTrue(client.connection.queue().isEmpty());
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
     }
 
     /**
@@ -199,7 +210,7 @@ class RoleTransitionsTest {
         begin(Role.FOLLOWING, 3, zxid);
         assertTrue(first.connection.isAbandoned());
         assertEquals(0, first.connection.waitingCount());
-        assertTrue(fixture.sessions.owns(second.connection));
+        assertTrue(fixture.owns(second.connection));
     }
 
     @Test
@@ -209,7 +220,7 @@ class RoleTransitionsTest {
         write(client, 0);
         fixture.write(client, OpCode.CREATE2, PipelineFixture.create("/b", false));
         endRole();
-        transitions.discardProposalsAfter(kept);
+        fixture.forwarder.discardProposalsAfter(kept);
         assertEquals(
                 OpCode.CREATE,
                 client.connection.forwardedWrites().element().request().code());
@@ -288,12 +299,12 @@ class RoleTransitionsTest {
         Client idle = open();
         endRole();
         fixture.clock.forward(EnsembleOptions.DEFAULT.leaderWaitMillis() - 1);
-        transitions.run(fixture.clock.monotonicMillis());
+        retention.run(fixture.clock.monotonicMillis());
         assertFalse(idle.connection.isAbandoned());
         fixture.clock.forward(1);
-        transitions.run(fixture.clock.monotonicMillis());
+        retention.run(fixture.clock.monotonicMillis());
         assertTrue(idle.connection.isAbandoned());
-        assertFalse(transitions.waitsForLeader(new Client().connection), "its requests are taken up, and dropped");
+        assertFalse(retention.waitsForLeader(new Client().connection), "its requests are taken up, and dropped");
     }
 
     /** A snapshot of the leader's replaces it: no event tells of what happened in between. */
@@ -303,7 +314,7 @@ class RoleTransitionsTest {
         endRole();
         transitions.prepareForReload();
         assertTrue(idle.connection.isAbandoned());
-        assertTrue(transitions.waitsForLeader(new Client().connection), "new clients wait for the role");
+        assertTrue(retention.waitsForLeader(new Client().connection), "new clients wait for the role");
     }
 
     @Test

@@ -72,7 +72,7 @@ class LocalSessionHandlingTest {
 
     @Test
     void standaloneServerHasNoLocalSessions() {
-        assertFalse(new PipelineFixture(SessionScope.GLOBAL).localSessions.opensLocal());
+        assertFalse(new PipelineFixture(SessionScope.GLOBAL).sessions.opensLocal());
     }
 
     @Test
@@ -95,9 +95,9 @@ class LocalSessionHandlingTest {
     void requestsAfterSessionCloseAreIgnored() {
         follow();
         Client client = fixture.open();
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
         fixture.pass(TIMEOUT_MILLIS);
-        assertFalse(fixture.sessions.owns(client.connection));
+        assertFalse(fixture.owns(client.connection));
     }
 
     @Test
@@ -178,9 +178,9 @@ class LocalSessionHandlingTest {
         assertEquals(
                 List.of("propose CreateSession" + of(client), "propose Create" + of(client)),
                 fixture.consensus.drainCalls());
-        assertTrue(fixture.leader.isOpening(client.sessionId()));
+        assertTrue(fixture.owners.isOpening(client.sessionId()));
         fixture.commit();
-        assertFalse(fixture.leader.isOpening(client.sessionId()));
+        assertFalse(fixture.owners.isOpening(client.sessionId()));
         assertNotNull(fixture.state.sessions().find(client.sessionId()));
         assertEquals(1, fixture.state.tree().ephemeralCount());
         fixture.pass(TIMEOUT_MILLIS);
@@ -218,7 +218,7 @@ class LocalSessionHandlingTest {
         fixture.write(client, OpCode.CREATE, create("/a", true));
         fixture.consensus.drainCalls();
         fixture.leader.revalidate(LEARNER, client.sessionId(), TIMEOUT_MILLIS);
-        assertFalse(fixture.sessions.owns(client.connection));
+        assertFalse(fixture.owns(client.connection));
         assertEquals(List.of(), fixture.consensus.drainCalls(), "its last write comes first");
         fixture.commit();
         fixture.leader.processQueued();
@@ -231,7 +231,7 @@ class LocalSessionHandlingTest {
         Client client = fixture.open();
         fixture.leader.revalidate(LEARNER, client.sessionId(), TIMEOUT_MILLIS);
         assertEquals(List.of("revalidated" + of(client) + " false"), fixture.consensus.drainCalls());
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
     }
 
     @Test
@@ -276,7 +276,7 @@ class LocalSessionHandlingTest {
                 new ForwardedRequest(ELSEWHERE, 2, OpCode.CREATE.code(), create("/again", false), List.of()));
         fixture.leader.processQueued();
         assertEquals(List.of("propose Create 0x" + Long.toHexString(ELSEWHERE)), fixture.consensus.drainCalls());
-        fixture.leader.touched(List.of(new TouchedSession(ELSEWHERE, TIMEOUT_MILLIS)));
+        fixture.owners.touched(List.of(new TouchedSession(ELSEWHERE, TIMEOUT_MILLIS)));
         fixture.pass(TIMEOUT_MILLIS);
         assertEquals(List.of(), fixture.consensus.drainCalls(), "nothing is kept of it");
     }
@@ -285,7 +285,7 @@ class LocalSessionHandlingTest {
     void localSessionsEndWithTheRole() {
         follow();
         Client client = fixture.open();
-        fixture.localSessions.end();
+        fixture.sessions.endLocalSessions(session -> true);
         assertEquals(0, fixture.state.localSessions().size());
         fixture.role.become(Role.LEADING, 2);
         assertTrue(fixture.resume(client.sessionId()).transport.isClosed());

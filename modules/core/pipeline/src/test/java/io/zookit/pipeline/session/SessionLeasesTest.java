@@ -9,6 +9,8 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.session.SessionEvent;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ class SessionLeasesTest {
         Client client = fixture.resume(SESSION);
         fixture.commitMove();
         sendRenewals();
-        fixture.leases.renewed(List.of());
+        fixture.channel.responseReceived(LeaseMessages.response(List.of()));
         return client;
     }
 
@@ -70,7 +72,7 @@ class SessionLeasesTest {
             fixture.clock.forward(LEASE_MILLIS);
             assertFalse(waits(client, OpCode.EXISTS));
             assertEquals(List.of("renew 0x200000000000001"), sendRenewals());
-            fixture.leases.renewed(List.of());
+            fixture.channel.responseReceived(LeaseMessages.response(List.of()));
         }
     }
 
@@ -97,7 +99,7 @@ class SessionLeasesTest {
 
         fixture.clock.forward(LEASE_MILLIS + 1);
         assertTrue(waits(client, OpCode.GET_DATA));
-        fixture.leases.renewed(List.of());
+        fixture.channel.responseReceived(LeaseMessages.response(List.of()));
 
         assertEquals(List.of(OpCode.PING, OpCode.EXISTS), released());
     }
@@ -109,7 +111,7 @@ class SessionLeasesTest {
         assertTrue(waits(client, OpCode.PING));
         sendRenewals();
 
-        fixture.leases.renewed(List.of(SESSION));
+        fixture.channel.responseReceived(LeaseMessages.response(List.of(SESSION)));
 
         assertEquals(List.of(), released());
     }
@@ -138,7 +140,7 @@ class SessionLeasesTest {
         assertEquals(List.of("confirm without []"), sendRenewals());
         assertEquals(List.of(), released());
 
-        fixture.leases.renewed(List.of());
+        fixture.channel.responseReceived(LeaseMessages.response(List.of()));
         assertEquals(List.of(OpCode.PING), released());
     }
 
@@ -146,10 +148,12 @@ class SessionLeasesTest {
     void theLeaderRefusesUnknownAndClosingSessions() {
         fixture.role.become(Role.LEADING, 1, true);
         fixture.state.sessions().add(1, 500);
-        fixture.state.sessions().add(2, 500).markClosing();
+        fixture.state.sessions().add(2, 500).on(SessionEvent.CLOSE_REQUESTED);
 
-        fixture.leader.leasesRequested(
-                7, List.of(new TouchedSession(1, 500), new TouchedSession(2, 500), new TouchedSession(3, 500)));
+        fixture.channel.requestReceived(
+                7,
+                LeaseMessages.request(
+                        List.of(new TouchedSession(1, 500), new TouchedSession(2, 500), new TouchedSession(3, 500))));
 
         assertEquals(List.of("confirm for 7 without [2, 3]"), fixture.consensus.drainCalls());
     }

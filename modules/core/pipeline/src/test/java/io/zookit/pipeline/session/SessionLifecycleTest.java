@@ -96,7 +96,7 @@ class SessionLifecycleTest {
         fixture.commit();
         assertEquals(1, fixture.state.tree().ephemeralsBySession().size());
         long last = fixture.proposals.lastZxid();
-        fixture.sessions.begin(fixture.clock.monotonicMillis());
+        fixture.sessions.lead(fixture.clock.monotonicMillis());
         fixture.pass(0);
         assertEquals(last, fixture.proposals.lastZxid());
     }
@@ -146,9 +146,9 @@ class SessionLifecycleTest {
         Client first = fixture.open();
         fixture.commit();
         Client second = fixture.resume(first.sessionId());
-        assertTrue(fixture.sessions.owns(second.connection));
+        assertTrue(fixture.owns(second.connection));
         fixture.lose(second);
-        assertFalse(fixture.sessions.owns(first.connection));
+        assertFalse(fixture.owns(first.connection));
     }
 
     @Test

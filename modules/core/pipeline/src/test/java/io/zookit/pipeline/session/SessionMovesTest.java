@@ -15,6 +15,7 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.session.Session;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import java.util.List;
@@ -50,8 +51,8 @@ class SessionMovesTest {
         assertNull(client.connection.session(), "that was the move of another member");
 
         fixture.commitMove();
-        assertTrue(fixture.sessions.owns(client.connection));
-        assertEquals(0, fixture.moves.waiting());
+        assertTrue(fixture.owns(client.connection));
+        assertEquals(0, fixture.pendingConnects.size());
     }
 
     @Test
@@ -61,7 +62,7 @@ class SessionMovesTest {
         fixture.commitFromLeader(SESSION, MoveRecords.token(2, 0), MOVED);
 
         assertTrue(client.transport.isClosed());
-        assertFalse(fixture.sessions.owns(client.connection));
+        assertFalse(fixture.owns(client.connection));
     }
 
     /** Clients such as kazoo number their requests from 1 on each connection. */
@@ -84,7 +85,7 @@ class SessionMovesTest {
     void withoutFencingAWriteAtAnotherMemberIsNotTakenForAPendingOne() {
         become(Role.FOLLOWING, false);
         Client client = fixture.resume(SESSION);
-        fixture.resumer.revalidated(SESSION, true);
+        fixture.sessions.revalidated(SESSION, true);
         fixture.write(client, OpCode.CREATE, PipelineFixture.create("/a", false));
         int cxid = fixture.consensus.lastForwarded().cxid();
         InFlight pending = client.connection.waiting().element();
@@ -118,7 +119,7 @@ class SessionMovesTest {
         Client client = fixture.resume(SESSION);
         assertEquals(3, fixture.proposals.queue().size());
         fixture.commit();
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
         assertSame(session, client.connection.session());
         assertEquals(PipelineFixture.TIMEOUT_MILLIS, session.loggedTimeoutMillis());
         fixture.resume(SESSION);
@@ -130,7 +131,7 @@ class SessionMovesTest {
         become(Role.LEADING, true);
         fixture.resume(SESSION);
         fixture.commit();
-        fixture.leader.leasesRequested(LEARNER, List.of(new TouchedSession(SESSION, 1)));
+        fixture.channel.requestReceived(LEARNER, LeaseMessages.request(List.of(new TouchedSession(SESSION, 1))));
         fixture.pass(PipelineFixture.TIMEOUT_MILLIS - 1);
         assertFalse(fixture.state.sessions().find(SESSION).isClosing());
     }
@@ -140,7 +141,7 @@ class SessionMovesTest {
         become(Role.FOLLOWING, true);
         fixture.commitFromLeader(SESSION, 0, new Txn.CreateSession(10 * PipelineFixture.TIMEOUT_MILLIS));
         fixture.role.become(Role.LEADING, 2, true);
-        fixture.sessions.begin(fixture.clock.monotonicMillis());
+        fixture.sessions.lead(fixture.clock.monotonicMillis());
         fixture.pass(10 * PipelineFixture.TIMEOUT_MILLIS - 1);
         assertFalse(fixture.state.sessions().find(SESSION).isClosing());
         fixture.pass(2);
@@ -155,21 +156,21 @@ class SessionMovesTest {
         fixture.commitFromLeader(SESSION, fixture.consensus.lastForwarded().cxid(), MOVED);
         assertTrue(client.connection.waiting().element().isUndecided(), "only the xid is the same");
 
-        assertTrue(fixture.sessions.owns(client.connection));
+        assertTrue(fixture.owns(client.connection));
     }
 
     @Test
     void queuedRequestsOfAClosedConnectionAreDroppedOnceTheClientHasReconnected() {
         Client first = attachedAtFollower();
         fixture.lose(first);
-        assertTrue(fixture.sessions.owns(first.connection));
+        assertTrue(fixture.owns(first.connection));
 
         Client second = fixture.resume(SESSION);
-        assertFalse(fixture.sessions.owns(first.connection), "before the move is forwarded");
+        assertFalse(fixture.owns(first.connection), "before the move is forwarded");
         fixture.commitMove();
         fixture.lose(second);
 
-        assertFalse(fixture.sessions.owns(first.connection));
+        assertFalse(fixture.owns(first.connection));
     }
 
     @Test
@@ -184,7 +185,7 @@ class SessionMovesTest {
         assertTrue(first.transport.isClosed());
 
         fixture.commitMove();
-        assertTrue(fixture.sessions.owns(second.connection));
+        assertTrue(fixture.owns(second.connection));
     }
 
     @Test

@@ -146,13 +146,12 @@ class SnapshotsTest {
         Storage storage = answering(Storage.class, arguments -> store);
         ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
         return new Snapshots(
-                new ServerContext(state, new ServerRole(true), new SteppingClock(), new Statistics()),
+                new ServerContext(state, new ServerRole(true), new SteppingClock(), new Statistics(), null),
                 new DiskSpaceMonitor(storage, log, FreeSpaceFloor.NONE, () -> 0),
                 storage,
                 log,
                 () -> {},
                 () -> Long.MAX_VALUE,
-                () -> {},
                 () -> {},
                 worker,
                 new Random(1),

@@ -23,13 +23,13 @@ public final class AvailabilityMistakes {
                     Mutant.REJECTED_REVALIDATION_OVERTAKES,
                     new Edit(
                             PIPELINE,
-                            "LeaderRequestHandler",
+                            "SessionOwners",
                             "boolean accepted = transfer(learner, sessionId, timeoutMillis);",
-                            "if (find(sessionId) == null) { consensus.revalidated(learner, sessionId, false); return; }\n"
+                            "if (find(sessionId) == null) { server.ensemble().revalidated(learner, sessionId, false); return; }\n"
                                     + "boolean accepted = transfer(learner, sessionId, timeoutMillis);")),
             mutant(
                     Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
-                    new Edit(PIPELINE, "LeaderRequestHandler", "accepted && !proposals.queue().isEmpty()", "false")),
+                    new Edit(PIPELINE, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),
             mutant(
                     Mutant.CLIENT_XID_FORWARDED_WITHOUT_FENCING,
                     new Edit(PIPELINE, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
@@ -52,13 +52,13 @@ public final class AvailabilityMistakes {
                     new Edit(
                             PIPELINE,
                             "SessionLifecycle",
-                            "replication.roleEnded();",
-                            "replication.roleEnded(); localSessions.end();")),
+                            "tracker.end();",
+                            "tracker.end(); endLocalSessions(any -> true);")),
             mutant(
                     Mutant.LONGER_TIMEOUT_NOT_LOGGED,
                     new Edit(
                             PIPELINE,
-                            "LeaderRequestHandler",
+                            "SessionOwners",
                             "timeoutMillis > Objects.requireNonNull(find(sessionId)).loggedTimeoutMillis()",
                             "false")),
             mutant(

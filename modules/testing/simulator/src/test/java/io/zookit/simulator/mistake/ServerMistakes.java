@@ -57,7 +57,7 @@ final class ServerMistakes {
                             new Edit(
                                     PIPELINE,
                                     "EnsembleReplicaAdapter",
-                                    "this.loggedZxid = lastZxid;\n        snapshots.suspend();",
+                                    "this.loggedZxid = stages.proposals.lastZxid();\n        stages.snapshots.suspend();",
                                     ""),
                             new Edit(
                                     PIPELINE,
@@ -78,7 +78,7 @@ final class ServerMistakes {
                     Mutant.ANSWERED_BEFORE_COMMIT,
                     List.of(new Edit(
                             PIPELINE,
-                            "LocalWrites",
+                            "WritePath",
                             "propose.propose(header, txn, connection, request);",
                             "if (txn instanceof Txn.Delete) {\n"
                                     + "            responses.respondOrQueue(connection, request.refused(io.zookit.model.ErrorCode.OK),"
@@ -105,7 +105,7 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "RequestRouter",
-                            "writes.get().sync(connection, request);",
+                            "writes.sync(connection, request);",
                             "responses.respondOrQueue(connection, request, InFlight.AT_FRONT);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,
@@ -121,62 +121,48 @@ final class ServerMistakes {
                             // The move transaction would bring the server up to date, so it is skipped as well.
                             new Edit(
                                     PIPELINE,
-                                    "EnsembleSessionResumer",
-                                    "moves.request(connection, sessionId, timeoutMillis);",
-                                    "Session<ClientConnection> known = state.sessions().find(request.sessionId());\n"
-                                            + "if (known != null && request.lastZxidSeen() > state.tree().lastZxid()) {\n"
-                                            + "    sessions.resume(connection, known, timeoutMillis);\n"
-                                            + "} else {\n"
-                                            + "    moves.request(connection, request.sessionId(), timeoutMillis);\n"
-                                            + "}"))),
+                                    "SessionLifecycle",
+                                    "else if (session != null && session.isLocal())",
+                                    "else if (session != null && (session.isLocal() || request.lastZxidSeen() > state.tree().lastZxid()))"))),
             entry(
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
-                    List.of(new Edit(PIPELINE, "RoleTransitions", "runQueue.retry(connection, undecided);", ""))),
+                    List.of(new Edit(PIPELINE, "ConnectionRetention", "runQueue.retry(connection, undecided);", ""))),
             entry(
                     Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE,
-                    List.of(new Edit(PIPELINE, "SessionMoves", "if (moved) {", "if (false) {"))),
+                    List.of(new Edit(PIPELINE, "SessionLifecycle", "if (moved) {", "if (false) {"))),
             entry(
                     Mutant.MOVE_TO_THE_LEADER_WITHOUT_A_BARRIER,
                     List.of(
                             new Edit(
                                     PIPELINE,
-                                    "EnsembleSessionResumer",
-                                    "if (!role.fencesSessions()) {",
-                                    "if (!role.fencesSessions() || role.leads()) {"),
-                            new Edit(PIPELINE, "SessionLifecycle", "if (inFlightZxid != 0) {", "if (false) {"),
-                            new Edit(PIPELINE, "SessionLifecycle", "replication.resumed(connection);", ""))),
+                                    "SessionLifecycle",
+                                    "role.fencesSessions() && (session",
+                                    "role.fencesSessions() && !role.leads() && (session"),
+                            new Edit(PIPELINE, "SessionLifecycle", "forwarder.awaitEarlierWrites(connection);", ""))),
             entry(
                     Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER,
                     List.of(new Edit(
-                            PIPELINE,
-                            "LeaderRequestHandler",
-                            "return owner != null && owner != learner;",
-                            "return false;"))),
+                            PIPELINE, "SessionOwners", "return owner == null || owner == learner;", "return true;"))),
             entry(
                     Mutant.READ_BEHIND_A_SYNC_SEES_A_LATER_WRITE,
                     List.of(new Edit(PIPELINE, "ApplyStage", "responses.respondAheadOf(write);", ""))),
             entry(
                     Mutant.RESPONSE_WITHOUT_A_LEASE,
-                    List.of(new Edit(
-                            PIPELINE, "ClientConnection", "return receivedNanos <= leaseEndNanos;", "return true;"))),
+                    List.of(new Edit(PIPELINE, "ClientConnection", "session.hasLeaseAt(receivedNanos)", "true"))),
             entry(
                     Mutant.FOLLOWER_EXPIRES_SESSIONS,
                     List.of(
                             new Edit(
                                     PIPELINE,
-                                    "SessionLifecycle",
+                                    "SessionTracker",
                                     "if (session.isLocal() || role.leads()) {",
                                     "if (session.isLocal() || role.serves()) {"),
-                            new Edit(
-                                    PIPELINE,
-                                    "SessionLifecycle",
-                                    "if (!localSessions.expired(sessionId) && role.leads()) {",
-                                    "if (!localSessions.expired(sessionId)) {"))),
+                            new Edit(PIPELINE, "SessionTracker", "} else if (role.leads()) {", "} else {"))),
             entry(
                     Mutant.EXPIRY_NOT_RESTARTED_BY_NEW_LEADER,
                     List.of(new Edit(
                             PIPELINE,
-                            "SessionLifecycle",
+                            "SessionTracker",
                             "session.loggedTimeoutMillis()), millis)",
                             "session.loggedTimeoutMillis()), millis - session.timeoutMillis())"))),
             entry(
@@ -208,7 +194,8 @@ final class ServerMistakes {
                             "who.event(type, path, zxid);\n                who.event(type, path, zxid);"))),
             entry(
                     Mutant.WATCH_OUTLIVES_ITS_CONNECTION,
-                    List.of(new Edit(PIPELINE, "RequestIntake", "server.state().watches().removeAll(closed);", ""))),
+                    List.of(new Edit(
+                            PIPELINE, "ClosedConnections", "server.state().watches().removeAll(closed);", ""))),
             entry(
                     Mutant.WATCH_LOST,
                     List.of(new Edit(

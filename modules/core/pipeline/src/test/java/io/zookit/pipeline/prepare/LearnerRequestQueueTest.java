@@ -1,4 +1,4 @@
-package io.zookit.pipeline.ensemble;
+package io.zookit.pipeline.prepare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.zookit.pipeline.ensemble;
+package io.zookit.pipeline.prepare;
 
 import io.zookit.model.Id;
 import io.zookit.operation.Limit;

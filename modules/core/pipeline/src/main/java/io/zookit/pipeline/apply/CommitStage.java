@@ -1,4 +1,4 @@
-package io.zookit.pipeline.commit;
+package io.zookit.pipeline.apply;
 
 /**
  * The COMMIT stage of the request pipeline, which holds the highest committed zxid. Commits are not queued

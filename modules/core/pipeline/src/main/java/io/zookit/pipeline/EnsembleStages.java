@@ -1,0 +1,56 @@
+package io.zookit.pipeline;
+
+import io.zookit.pipeline.inspection.EnsembleMemberFacts;
+import io.zookit.pipeline.role.ElectionHistory;
+import io.zookit.pipeline.role.ReadOnlyMode;
+import io.zookit.pipeline.role.RoleTransitions;
+import io.zookit.pipeline.role.StateReloader;
+import io.zookit.pipeline.snapshot.Recovery;
+import io.zookit.pipeline.state.ServerContext;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** Builds the components that only an ensemble member has: those that handle changes of its role. */
+final class EnsembleStages {
+    final ReadOnlyMode readOnly;
+    final RoleTransitions roles;
+    final StateReloader reloader;
+    final ElectionHistory elections;
+    final EnsembleMemberFacts facts;
+
+    EnsembleStages(StateStages state, ClientStages clients, Supplier<Recovery.Recovered> recovery) {
+        ServerContext server = state.server;
+        readOnly = new ReadOnlyMode(server.role(), state.options.ensemble().readOnlyAfterMillis());
+        roles = new RoleTransitions(
+                server,
+                state.apply,
+                state.proposals,
+                state.forwarder,
+                state.leader,
+                state.channel,
+                state.sessions,
+                clients.retention,
+                state.reaper,
+                readOnly);
+        reloader = new StateReloader(
+                server,
+                state.forwarder,
+                roles,
+                state.apply,
+                state.proposals,
+                state.commit,
+                state.configNode,
+                state.snapshots,
+                recovery);
+        elections = new ElectionHistory(state.options.description().machine().serverId(), server.clock());
+        facts = new EnsembleMemberFacts(
+                server,
+                roles,
+                state.owners,
+                state.configNode,
+                elections,
+                Objects.requireNonNull(clients.controller),
+                state.attributes,
+                state.voterBudgets);
+    }
+}

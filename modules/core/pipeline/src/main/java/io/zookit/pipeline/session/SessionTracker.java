@@ -1,0 +1,201 @@
+package io.zookit.pipeline.session;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.zookit.model.EphemeralOwner;
+import io.zookit.operation.CloseSessionOperation;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.propose.ProposeStage;
+import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.pipeline.state.OutstandingProposals;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.session.Session;
+import io.zookit.session.SessionEvent;
+import io.zookit.spi.session.SessionExpiry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restarts the timeouts of active sessions, and expires the others. The leader tracks the global sessions, and each
+ * server tracks its local ones.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class SessionTracker implements TimedTask {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionTracker.class);
+
+    /**
+     * If an expiry check runs this much later than scheduled, this server is assumed to have been paused. Sessions at
+     * learners may then only appear idle: learners may report session activity only when the leader polls them, and a
+     * paused leader does not poll.
+     */
+    private static final int PAUSE_MILLIS = 1_000;
+
+    private final ReplicaState state;
+    private final ServerRole role;
+    private final ServerContext server;
+    private final SessionExpiry expiry;
+    private final SessionLeases leases;
+    private final OutstandingProposals proposals;
+    private final ProposeStage propose;
+    private final ReplyStage replies;
+    private final List<ClientConnection> activeConnections = new ArrayList<>();
+
+    /** The global sessions that have timed out, and wait for a proposal credit. */
+    private final ArrayDeque<Long> expired = new ArrayDeque<>();
+
+    public SessionTracker(
+            ServerContext server,
+            SessionExpiry expiry,
+            SessionLeases leases,
+            OutstandingProposals proposals,
+            ProposeStage propose,
+            ReplyStage replies) {
+        this.state = server.state();
+        this.role = server.role();
+        this.server = server;
+        this.expiry = expiry;
+        this.leases = leases;
+        this.proposals = proposals;
+        this.propose = propose;
+        this.replies = replies;
+    }
+
+    /**
+     * Starts session expiry when this server begins to lead. Every session gets its full timeout, and ephemeral znodes
+     * whose session no longer exists are scheduled for deletion.
+     */
+    public void begin(long millis) {
+        for (Session<ClientConnection> session : state.sessions()) {
+            // The client may have negotiated the longer timeout with another member.
+            expiry.touch(session.id(), Math.max(session.timeoutMillis(), session.loggedTimeoutMillis()), millis);
+        }
+        int ttlOwners = 0;
+        for (long owner : state.tree().ephemeralsBySession().keySet()) {
+            if (EphemeralOwner.isTtl(owner)) {
+                ttlOwners++;
+            } else if (state.sessions().find(owner) == null) {
+                expired.add(owner);
+            }
+        }
+        if (ttlOwners > 0) {
+            LOG.warn("Found TTL znodes, but extendedTypesEnabled is not true; they are treated as ephemeral"
+                    + " znodes and do not expire");
+        }
+    }
+
+    /** Stops tracking the global sessions when a role ends. The next leader decides which of them expire. */
+    void end() {
+        expired.clear();
+        leases.end();
+        state.sessions().forEach(session -> expiry.remove(session.id()));
+    }
+
+    /** Gives a session its full timeout. */
+    void track(long sessionId, int timeoutMillis) {
+        expiry.touch(sessionId, timeoutMillis, server.clock().monotonicMillis());
+    }
+
+    void untrack(long sessionId) {
+        expiry.remove(sessionId);
+    }
+
+    /** Records activity on a connection in the current cycle. */
+    public void markActive(ClientConnection connection) {
+        if (!connection.activity().inThisCycle) {
+            connection.activity().inThisCycle = true;
+            activeConnections.add(connection);
+        }
+    }
+
+    /** Restarts the timeout of each session that was active in this cycle, once per session. */
+    public void touchActive() {
+        if (activeConnections.isEmpty()) {
+            return;
+        }
+        // Read the clock again instead of using the cycle's start time: the process may have paused during this cycle,
+        // and the requests may have arrived during that pause.
+        long nowNanos = server.clock().monotonicNanos();
+        for (int i = 0; i < activeConnections.size(); i++) {
+            ClientConnection connection = activeConnections.get(i);
+            connection.activity().inThisCycle = false;
+            touch(connection, nowNanos);
+        }
+        activeConnections.clear();
+    }
+
+    void touch(ClientConnection connection, long nowNanos) {
+        Session<ClientConnection> session = connection.session();
+        if (session == null || session.isClosing() || session.connection() != connection) {
+            return;
+        }
+        if (session.isLocal() || role.leads()) {
+            expiry.touch(session.id(), session.timeoutMillis(), NANOSECONDS.toMillis(nowNanos));
+        }
+        if (!session.isLocal()) {
+            leases.active(connection, session, nowNanos);
+        }
+    }
+
+    /** Expires sessions. All requests that arrived before this cycle must have counted as activity. */
+    @Override
+    public void run(long nowMillis) {
+        long deadlineMillis = nextDeadlineMillis(nowMillis);
+        if (nowMillis >= deadlineMillis) {
+            expiry.expired(nowMillis, id -> timedOut(id, nowMillis, nowMillis - deadlineMillis > PAUSE_MILLIS));
+        }
+        while (!expired.isEmpty() && proposals.hasCreditForRemoval()) {
+            expireGlobal(expired.poll(), nowMillis);
+        }
+    }
+
+    private void timedOut(long sessionId, long nowMillis, boolean serverWasPaused) {
+        Session<ClientConnection> session = state.findSession(sessionId);
+        ClientConnection client = session == null ? null : session.connection();
+        boolean mayHaveUnreadActivity =
+                client != null ? client.input().isPaused() : serverWasPaused && role.leads() && !role.isStandalone();
+        if (session != null && mayHaveUnreadActivity) {
+            expiry.touch(sessionId, session.timeoutMillis(), nowMillis);
+        } else if (session != null && session.isLocal()) {
+            expire(session, "Local session");
+            state.localSessions().remove(sessionId);
+            if (client != null) {
+                replies.close(client);
+            }
+        } else if (role.leads()) {
+            expired.add(sessionId);
+        }
+    }
+
+    private void expireGlobal(long sessionId, long nowMillis) {
+        // While this expiry waited for a credit, the client may have become active or closed the session.
+        Session<ClientConnection> session = state.findSession(sessionId);
+        if (session != null) {
+            if (session.isClosing() || expiry.deadlineMillis(sessionId) > nowMillis) {
+                return;
+            }
+            expire(session, "Session");
+        } else if (state.pending().ephemerals(sessionId).isEmpty()) {
+            return;
+        }
+        propose.propose(propose.nextHeader(sessionId, 0), CloseSessionOperation.end(state.pending(), sessionId));
+    }
+
+    private void expire(Session<ClientConnection> session, String kind) {
+        session.on(SessionEvent.EXPIRED);
+        server.statistics().countSessionExpired();
+        LOG.info("{} 0x{} expired after {} ms", kind, Long.toHexString(session.id()), session.timeoutMillis());
+    }
+
+    /** Omits the expiries that wait for credits, because the commit that returns a credit triggers a cycle. */
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        return role.serves() || role.readsOnly() ? expiry.nextDeadlineMillis() : Long.MAX_VALUE;
+    }
+}
