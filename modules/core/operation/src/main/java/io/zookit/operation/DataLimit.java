@@ -103,7 +103,7 @@ public final class DataLimit {
 
     /**
      * Checks a validated transaction against the limit. An admitted transaction remains tentatively added to the
-     * pending tree; see {@link PendingTree#tried}.
+     * pending tree; see {@link PendingTree#markTentative}.
      *
      * @param sessions the number of global sessions
      * @return the transaction, or its rejection
@@ -112,9 +112,9 @@ public final class DataLimit {
         if (budgets.length == 0 || !(mayGrow(txn) || (txn instanceof Txn.Multi multi && !multi.isRejected()))) {
             return txn;
         }
-        pending.tryOut(header, txn);
+        pending.addTentatively(header, txn);
         for (Budget budget : budgets) {
-            long total = pending.triedHeapBytes(budget.layout) + (long) sessions * SESSION_BYTES;
+            long total = pending.tentativeHeapBytes(budget.layout) + (long) sessions * SESSION_BYTES;
             if (total > budget.bytes && !isExempt(pending, budget, total)) {
                 listener.exceeded(
                         Limit.DATA_BYTES,
@@ -133,13 +133,13 @@ public final class DataLimit {
     }
 
     private static boolean isExempt(PendingTree pending, Budget budget, long total) {
-        PendingTree.Growth growth = pending.triedGrowth(budget.layout);
+        PendingTree.Growth growth = pending.tentativeGrowth(budget.layout);
         if (growth.persistentBytes() > 0) {
             return false;
         }
         return growth.totalBytes() <= 0
                 || total - budget.bytes <= budget.reserveBytes()
-                || pending.triedTransientHeapBytes(budget.layout) <= budget.reserveBytes();
+                || pending.tentativeTransientHeapBytes(budget.layout) <= budget.reserveBytes();
     }
 
     /**

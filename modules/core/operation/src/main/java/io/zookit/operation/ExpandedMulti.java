@@ -48,7 +48,7 @@ final class ExpandedMulti {
             }
         }
         Txn.Multi whole = new Txn.Multi(view.changes());
-        pending.tried(before, whole);
+        pending.markTentative(before, whole);
         return whole;
     }
 

@@ -150,7 +150,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         if (failed) {
             context.pending().rollback(before);
         } else {
-            context.pending().tried(before, whole);
+            context.pending().markTentative(before, whole);
         }
         return whole;
     }

@@ -28,7 +28,7 @@ final class NodeDigest {
 
     private final CRC32 crc = new CRC32();
 
-    /** A serialized stat that is all zeros except for the fields that {@link #afterFacts} sets. */
+    /** A serialized stat that is all zeros except for the fields that {@link #afterStatChange} sets. */
     private final ByteBuffer difference = ByteBuffer.allocate(STAT_BYTES);
 
     private final int withoutDifference = crcOfDifference();
@@ -85,7 +85,7 @@ final class NodeDigest {
      * @param before the CRC before the change
      * @param pzxidBits the XOR of the old and new pzxid; the other two fields are passed in the same way
      */
-    int afterFacts(int before, long pzxidBits, int cversionBits, int aversionBits) {
+    int afterStatChange(int before, long pzxidBits, int cversionBits, int aversionBits) {
         difference.putLong(PZXID, pzxidBits).putInt(CVERSION, cversionBits).putInt(AVERSION, aversionBits);
         return before ^ crcOfDifference() ^ withoutDifference;
     }

@@ -1,15 +1,12 @@
 package io.zookit.tree;
 
 import io.zookit.model.Check;
-import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,9 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe; used only by the thread that owns the tree.
  */
 public final class PendingTree {
-    private static final byte[] NO_BYTES = new byte[0];
-
     private final DataTree tree;
+    private final ChangePredictor predictor;
 
     /**
      * Caches the last lookup, keyed by the identity of the path string, because the same path is looked up twice: to
@@ -58,25 +54,15 @@ public final class PendingTree {
     /** All outstanding changes, oldest first. */
     private final ProposedChanges changes = new ProposedChanges();
 
-    /** The ephemeral znodes created in {@link #changes}, by session, oldest first. */
-    private final Map<Long, Deque<String>> createdEphemerals = new HashMap<>();
+    private PendingUsage usage = new PendingUsage();
 
-    /** The number of ephemeral znodes deleted in {@link #changes}, by session. */
-    private final Map<Long, Integer> deletedEphemerals = new HashMap<>();
+    /** A transaction that was added tentatively to {@link #changes}, starting at {@link #tentativeMark}. */
+    private @Nullable Txn tentative;
 
-    /** The quota usage added by the creates, deletes and data changes in {@link #changes}, by the quota's path. */
-    private final Map<String, QuotaChange> quotaChanges = new HashMap<>();
-
-    /** The sum of the predicted growth of {@link #changes}. */
-    private HeapUsage growth = new HeapUsage();
-
-    /** A transaction that was added tentatively to {@link #changes}, starting at {@link #triedMark}. */
-    private @Nullable Txn tried;
-
-    private int triedMark;
+    private int tentativeMark;
 
     private final SequenceOverflow overflow = new SequenceOverflow();
-    private int forgottenChanges;
+    private int appliedChanges;
     private long appliedZxid = Long.MIN_VALUE;
     private long digest;
     private long requiredEpoch;
@@ -88,13 +74,14 @@ public final class PendingTree {
      */
     public PendingTree(DataTree tree) {
         this.tree = tree;
+        this.predictor = new ChangePredictor(tree, this);
     }
 
     /** Returns the predicted znode at a path, or {@code null} if it will not exist. */
     public @Nullable PendingZnode find(String path) {
-        giveUpTried();
+        rollBackTentative();
         if (path != lastPath) {
-            lastFound = look(path);
+            lastFound = lookUp(path);
             lastPath = path;
         }
         return lastFound;
@@ -107,7 +94,7 @@ public final class PendingTree {
      * @return the parent, or {@code null} if it will not exist
      */
     public @Nullable PendingZnode findParent(String path) {
-        giveUpTried();
+        rollBackTentative();
         int length = Math.max(path.lastIndexOf('/'), 1);
         if (parentPath.length() != length || !path.startsWith(parentPath)) {
             parentPath = path.substring(0, length);
@@ -123,6 +110,11 @@ public final class PendingTree {
         return parent;
     }
 
+    /** Returns the path that {@link #findParent} has looked up last. */
+    String parentPath() {
+        return parentPath;
+    }
+
     /** Returns the committed znode at a path, which outstanding proposals may change or delete. */
     public @Nullable Znode committed(String path) {
         return tree.find(path);
@@ -130,11 +122,11 @@ public final class PendingTree {
 
     /** Returns a view of the paths that outstanding proposals create, change or delete. */
     public Set<String> changedPaths() {
-        giveUpTried();
+        rollBackTentative();
         return Collections.unmodifiableSet(changed.keySet());
     }
 
-    private @Nullable PendingZnode look(String path) {
+    private @Nullable PendingZnode lookUp(String path) {
         ChangedZnode prediction = changed.get(path);
         return prediction == null ? tree.find(path) : existing(prediction);
     }
@@ -143,7 +135,7 @@ public final class PendingTree {
         return prediction.exists ? prediction : null;
     }
 
-    private void forgetLast() {
+    private void clearCaches() {
         lastPath = null;
         lastFound = null;
         parent = null;
@@ -178,7 +170,7 @@ public final class PendingTree {
 
     /** Returns the predicted digest of the tree, or 0 if digests are disabled. */
     public long digest() {
-        giveUpTried();
+        rollBackTentative();
         return changes.size() == 0 ? tree.digest() : digest;
     }
 
@@ -187,32 +179,27 @@ public final class PendingTree {
      * the proposed ones, each group in creation order.
      */
     public List<String> ephemerals(long sessionId) {
-        giveUpTried();
+        rollBackTentative();
         Collection<String> committed = tree.ephemerals(sessionId);
-        Deque<String> created = createdEphemerals.get(sessionId);
-        if (created == null && (changed.isEmpty() || committed.isEmpty())) {
+        Collection<String> created = usage.createdEphemerals(sessionId);
+        if (created.isEmpty() && (changed.isEmpty() || committed.isEmpty())) {
             return new ArrayList<>(committed);
         }
         Set<String> paths = new LinkedHashSet<>(committed);
-        if (created != null) {
-            paths.addAll(created);
-        }
+        paths.addAll(created);
         paths.removeIf(path -> !isOwned(path, sessionId));
         return new ArrayList<>(paths);
     }
 
     /** Returns the size of {@link #ephemerals} without building the list. */
     public int ephemeralCount(long sessionId) {
-        giveUpTried();
-        Deque<String> created = createdEphemerals.get(sessionId);
-        return tree.znodes().owners.ephemeralCount(sessionId)
-                + (created == null ? 0 : created.size())
-                - deletedEphemerals.getOrDefault(sessionId, 0);
+        rollBackTentative();
+        return tree.znodes().owners.ephemeralCount(sessionId) + usage.ephemeralCount(sessionId);
     }
 
     /** Returns the quota that covers a path, whether or not the znode exists, or {@code null} if there is none. */
     public @Nullable QuotaUsage quota(String path) {
-        giveUpTried();
+        rollBackTentative();
         Quotas quotas = tree.znodes().quotas;
         Quotas.Quota quota = quotas.isEmpty() ? null : quotas.covering(path);
         if (quota == null) {
@@ -224,7 +211,7 @@ public final class PendingTree {
             return null;
         }
         QuotaValues used = QuotaValues.of(stats);
-        QuotaChange proposed = quotaChanges.getOrDefault(quota.path(), QuotaChange.NONE);
+        QuotaChange proposed = usage.quota(quota.path());
         return new QuotaUsage(
                 quota.path(), QuotaValues.of(limits), used.count() + proposed.count(), used.bytes() + proposed.bytes());
     }
@@ -242,35 +229,35 @@ public final class PendingTree {
      *
      * @param mark the mark taken before the first operation was added
      */
-    public void tried(int mark, Txn.Multi whole) {
-        tried = whole;
-        triedMark = mark;
+    public void markTentative(int mark, Txn.Multi whole) {
+        tentative = whole;
+        tentativeMark = mark;
     }
 
     /**
-     * Adds a transaction tentatively, as described for {@link #tried}. Does nothing if it is already the tentative
+     * Adds a transaction tentatively, as described for {@link #markTentative}. Does nothing if it is already the tentative
      * transaction.
      */
-    public void tryOut(TxnHeader header, Txn txn) {
-        if (txn != tried) {
+    public void addTentatively(TxnHeader header, Txn txn) {
+        if (txn != tentative) {
             int before = mark();
             add(header, txn);
-            tried = txn;
-            triedMark = before;
+            tentative = txn;
+            tentativeMark = before;
         }
     }
 
     /** Returns the predicted {@link DataTree#heapBytes}, including the tentative transaction. */
-    public long triedHeapBytes(HeapLayout layout) {
-        return tree.heapBytes(layout) + growth.bytes(layout);
+    public long tentativeHeapBytes(HeapLayout layout) {
+        return tree.heapBytes(layout) + usage.heapBytes(layout);
     }
 
     /**
-     * Estimates how much of {@link #triedHeapBytes} is used by ephemeral and container znodes. The estimate attributes
+     * Estimates how much of {@link #tentativeHeapBytes} is used by ephemeral and container znodes. The estimate attributes
      * all predicted growth to those znodes, so it is accurate only if no other znode is growing.
      */
-    public long triedTransientHeapBytes(HeapLayout layout) {
-        return tree.znodes().transientUsage.bytes(layout) + growth.bytes(layout);
+    public long tentativeTransientHeapBytes(HeapLayout layout) {
+        return tree.znodes().transientUsage.bytes(layout) + usage.heapBytes(layout);
     }
 
     /**
@@ -281,12 +268,12 @@ public final class PendingTree {
     public record Growth(long totalBytes, long persistentBytes) {}
 
     /** Returns the growth due to the tentative transaction, which must exist. */
-    public Growth triedGrowth(HeapLayout layout) {
-        Check.state(tried != null, "no transaction was added tentatively");
+    public Growth tentativeGrowth(HeapLayout layout) {
+        Check.state(tentative != null, "no transaction was added tentatively");
         long total = 0;
         long persistent = 0;
         ProposedChange change = changes.newest();
-        for (int left = forgottenChanges + changes.size() - triedMark; left > 0 && change != null; left--) {
+        for (int left = appliedChanges + changes.size() - tentativeMark; left > 0 && change != null; left--) {
             long bytes = change.growth == null ? 0 : change.growth.bytes(layout);
             total += bytes;
             persistent += change.isPersistentGrowth ? bytes : 0;
@@ -295,23 +282,17 @@ public final class PendingTree {
         return new Growth(total, persistent);
     }
 
-    private void forgetGrowth(ProposedChange change) {
-        if (change.growth != null) {
-            growth.add(change.growth, -1);
-        }
-    }
-
-    private void giveUpTried() {
-        if (tried != null) {
-            tried = null;
-            rollback(triedMark);
+    private void rollBackTentative() {
+        if (tentative != null) {
+            tentative = null;
+            rollback(tentativeMark);
         }
     }
 
     /** Returns a mark of the current state, for use with {@link #rollback}. */
     public int mark() {
-        giveUpTried();
-        return forgottenChanges + changes.size();
+        rollBackTentative();
+        return appliedChanges + changes.size();
     }
 
     /**
@@ -320,8 +301,8 @@ public final class PendingTree {
      * @param mark a value returned by {@link #mark}
      */
     public void rollback(int mark) {
-        giveUpTried();
-        forgetLast();
+        rollBackTentative();
+        clearCaches();
         Check.state(mark() - mark >= 0, "rollback to a mark that is not reached yet");
         ProposedChange change;
         while (mark() != mark && (change = changes.removeNewest()) != null) {
@@ -332,12 +313,7 @@ public final class PendingTree {
                 changed.remove(change.path);
             }
             digest = change.formerDigest;
-            forgetQuotaChange(change.quota);
-            forgetGrowth(change);
-            if (change.createsEphemeral()) {
-                forgetEphemeral(change, false);
-            }
-            forgetDeletion(change);
+            usage.remove(change, false);
         }
     }
 
@@ -347,20 +323,15 @@ public final class PendingTree {
      * @param zxid the last transaction that the tree has applied
      */
     public void applied(long zxid) {
-        giveUpTried();
-        forgetLast();
+        rollBackTentative();
+        clearCaches();
         appliedZxid = Math.max(appliedZxid, zxid);
         ProposedChange oldest = changes.oldest();
         while (oldest != null && oldest.now.zxid <= zxid) {
             changes.removeOldest();
-            forgottenChanges++;
+            appliedChanges++;
             changed.remove(oldest.path, oldest.now);
-            forgetQuotaChange(oldest.quota);
-            forgetGrowth(oldest);
-            if (oldest.createsEphemeral()) {
-                forgetEphemeral(oldest, true);
-            }
-            forgetDeletion(oldest);
+            usage.remove(oldest, true);
             oldest = changes.oldest();
         }
     }
@@ -370,17 +341,14 @@ public final class PendingTree {
      * has been replaced.
      */
     public void clear() {
-        tried = null;
-        forgetLast();
+        tentative = null;
+        clearCaches();
         changed.clear();
         changes.clear();
-        createdEphemerals.clear();
-        deletedEphemerals.clear();
-        quotaChanges.clear();
-        growth = new HeapUsage();
+        usage = new PendingUsage();
         overflow.clear();
         requiredEpoch = 0;
-        forgottenChanges = 0;
+        appliedChanges = 0;
         appliedZxid = Long.MIN_VALUE;
     }
 
@@ -391,26 +359,12 @@ public final class PendingTree {
      * @throws IllegalStateException if the transaction deletes a znode that will have children
      */
     public void add(TxnHeader header, Txn txn) {
-        if (txn == tried) {
-            tried = null;
+        if (txn == tentative) {
+            tentative = null;
             return;
         }
-        giveUpTried();
-        if (txn instanceof Txn.SetData set) {
-            setData(header, set);
-        } else if (txn instanceof Txn.Create create) {
-            create(header, create);
-        } else if (txn instanceof Txn.Delete delete) {
-            delete(header.zxid(), delete.path());
-        } else if (txn instanceof Txn.SetAcl setAcl) {
-            setAcl(header, setAcl);
-        } else if (txn instanceof Txn.CloseSession close) {
-            closeSession(header, close);
-        } else if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
-            for (Txn part : multi.parts()) {
-                add(header, part);
-            }
-        }
+        rollBackTentative();
+        predictor.add(header, txn);
     }
 
     /**
@@ -424,120 +378,9 @@ public final class PendingTree {
         return tree.apply(header, txn, listener, changes);
     }
 
-    private void create(TxnHeader header, Txn.Create create) {
-        String path = create.path();
-        PendingZnode existing = find(path);
-        PendingZnode above = path.startsWith("/") ? findParent(path) : null;
-        if (above == null) {
-            return;
-        }
-        if (existing != null) {
-            putFacts(
-                    path,
-                    existing,
-                    new ChangedZnode(existing, header.zxid()).withAcl(create.acl(), existing.aversion()));
-            changeChildren(parentPath, find(parentPath), 0, create.parentCversion(), header.zxid());
-            return;
-        }
-        changeChildren(parentPath, above, 1, DataTree.cversionAfter(create, above), header.zxid());
-        byte[] data = create.data();
-        byte[] bytes = data == null ? NO_BYTES : data;
-        PersistedStat stat = DataTree.statAtBirth(header, create);
-        boolean ephemeral = tree.znodes().owners.isSession(stat.ephemeralOwner());
-        putData(path, null, new ChangedZnode(stat, ephemeral, create.acl(), bytes, data == null ? -1 : bytes.length));
-    }
-
-    private void changeChildren(String path, @Nullable PendingZnode node, int added, int cversion, long zxid) {
-        if (node == null) {
-            return;
-        }
-        boolean forward = cversion > node.cversion();
-        if (forward || added != 0) {
-            ChangedZnode now = new ChangedZnode(node, zxid)
-                    .withChildren(
-                            node.childCount() + added,
-                            forward ? cversion : node.cversion(),
-                            forward ? zxid : node.pzxid());
-            putFacts(path, node, now);
-        }
-    }
-
-    private void delete(long zxid, String path) {
-        PendingZnode node = find(path);
-        PendingZnode above = path.length() > 1 && path.startsWith("/") ? findParent(path) : null;
-        if (above == null) {
-            return;
-        }
-        Check.state(node == null || node.childCount() == 0, "a proposed deletion of a znode with children");
-        if (node != null || zxid > above.pzxid()) {
-            ChangedZnode now = new ChangedZnode(above, zxid)
-                    .withChildren(
-                            above.childCount() - (node == null ? 0 : 1),
-                            above.cversion(),
-                            Math.max(zxid, above.pzxid()));
-            putFacts(parentPath, above, now);
-        }
-        if (node != null) {
-            put(path, node, new ChangedZnode(node, zxid).gone());
-        }
-    }
-
-    private void setData(TxnHeader header, Txn.SetData set) {
-        String path = set.path();
-        PendingZnode node = find(path);
-        if (node == null) {
-            return;
-        }
-        byte[] data = set.data();
-        byte[] bytes = data == null ? NO_BYTES : data;
-        ChangedZnode now = new ChangedZnode(node, header.zxid())
-                .withData(bytes, data == null ? -1 : bytes.length, set.version(), header.timeMillis());
-        putData(path, node, now);
-    }
-
-    private void setAcl(TxnHeader header, Txn.SetAcl setAcl) {
-        PendingZnode node = find(setAcl.path());
-        if (node != null) {
-            ChangedZnode now = new ChangedZnode(node, header.zxid()).withAcl(setAcl.acl(), setAcl.aversion());
-            putFacts(setAcl.path(), node, now);
-        }
-    }
-
-    private void closeSession(TxnHeader header, Txn.CloseSession close) {
-        List<String> listed = close.paths();
-        if (listed != null) {
-            for (String path : listed) {
-                delete(header.zxid(), path);
-            }
-        }
-        for (String path : ephemerals(header.sessionId())) {
-            delete(header.zxid(), path);
-        }
-    }
-
-    private void putData(String path, @Nullable PendingZnode before, ChangedZnode now) {
-        if (counts(path)) {
-            now.digest = tree.znodes().nodeDigest.of(path, now);
-        }
-        put(path, before, now);
-    }
-
-    private void putFacts(String path, PendingZnode before, ChangedZnode now) {
-        if (counts(path)) {
-            now.digest = tree.znodes()
-                    .nodeDigest
-                    .afterFacts(
-                            ChangedZnode.digest(before),
-                            before.pzxid() ^ now.pzxid(),
-                            before.cversion() ^ now.cversion(),
-                            before.aversion() ^ now.aversion());
-        }
-        put(path, before, now);
-    }
-
     /** Records a change from one predicted state of a znode to the next. */
-    private void put(String path, @Nullable PendingZnode before, ChangedZnode now) {
-        forgetLast();
+    void put(String path, @Nullable PendingZnode before, ChangedZnode now) {
+        clearCaches();
         long formerDigest = digest();
         digest = formerDigest
                 - (before == null ? 0 : Integer.toUnsignedLong(ChangedZnode.digest(before)))
@@ -548,26 +391,11 @@ public final class PendingTree {
         changes.add(change);
         HeapUsage added = HeapGrowth.of(path, before, now, tree.znodes().acls);
         if (added != null) {
-            growth.add(added, 1);
             change.growth = added;
             change.isPersistentGrowth =
                     !ZnodeStore.isTransient(now) && (before == null || before.childCount() == now.childCount());
         }
-        if (change.createsEphemeral()) {
-            createdEphemerals
-                    .computeIfAbsent(now.ephemeralOwner(), session -> new ArrayDeque<>())
-                    .addLast(path);
-        }
-        if (change.deletesEphemeral()) {
-            deletedEphemerals.merge(now.ephemeralOwner(), 1, Integer::sum);
-        }
-    }
-
-    private void forgetDeletion(ProposedChange change) {
-        if (change.deletesEphemeral()) {
-            deletedEphemerals.computeIfPresent(
-                    change.now.ephemeralOwner(), (session, count) -> count == 1 ? null : count - 1);
-        }
+        usage.add(change);
     }
 
     private @Nullable QuotaChange quotaChange(String path, @Nullable PendingZnode before, ChangedZnode now) {
@@ -579,39 +407,10 @@ public final class PendingTree {
                 quota.path(),
                 (now.exists ? 1 : 0) - (before == null ? 0 : 1),
                 (now.exists ? bytes(now) : 0) - (before == null ? 0 : bytes(before)));
-        if (change.count() == 0 && change.bytes() == 0) {
-            return null;
-        }
-        quotaChanges.merge(quota.path(), change, QuotaChange::plus);
-        return change;
+        return change.count() == 0 && change.bytes() == 0 ? null : change;
     }
 
     private static long bytes(PendingZnode node) {
         return Math.max(0, node.dataLength());
-    }
-
-    private void forgetQuotaChange(@Nullable QuotaChange change) {
-        if (change != null) {
-            quotaChanges.compute(change.path(), (path, sum) -> (sum == null ? QuotaChange.NONE : sum).minus(change));
-        }
-    }
-
-    private void forgetEphemeral(ProposedChange change, boolean oldest) {
-        long session = change.now.ephemeralOwner();
-        Deque<String> paths = createdEphemerals.get(session);
-        if (paths != null) {
-            if (oldest) {
-                paths.removeFirst();
-            } else {
-                paths.removeLast();
-            }
-            if (paths.isEmpty()) {
-                createdEphemerals.remove(session);
-            }
-        }
-    }
-
-    private boolean counts(String path) {
-        return tree.options().digestEnabled() && NodeDigest.counts(path);
     }
 }

@@ -436,7 +436,7 @@ final class ZnodeStore {
 
     private void factsChange(Znode node, long pzxidBits, int cversionBits, int aversionBits) {
         if (node.isDigested()) {
-            setDigest(node, nodeDigest.afterFacts(node.digest, pzxidBits, cversionBits, aversionBits));
+            setDigest(node, nodeDigest.afterStatChange(node.digest, pzxidBits, cversionBits, aversionBits));
         }
     }
 

@@ -90,9 +90,10 @@ class HeapUsageTest extends DataTreeFixture {
             parts.add(new Txn.Create(OpCode.CREATE, "/n" + i, new byte[i % 700], OPEN, i % 3 == 0, 0, i + 1));
         }
         Txn.Multi multi = new Txn.Multi(parts);
-        pending.tryOut(new TxnHeader(SESSION, 1, 1, 0), multi);
-        long predicted = pending.triedHeapBytes(WIDE);
-        assertEquals(predicted - tree.heapBytes(WIDE), pending.triedGrowth(WIDE).totalBytes());
+        pending.addTentatively(new TxnHeader(SESSION, 1, 1, 0), multi);
+        long predicted = pending.tentativeHeapBytes(WIDE);
+        assertEquals(
+                predicted - tree.heapBytes(WIDE), pending.tentativeGrowth(WIDE).totalBytes());
 
         apply(1, multi);
         assertEquals(1, (double) predicted / tree.heapBytes(WIDE), 0.06);

@@ -132,13 +132,13 @@ class PendingTreeTest {
         Txn.Multi whole = new Txn.Multi(List.of(part));
         int mark = pending.mark();
         pending.add(header(1), part);
-        pending.tried(mark, whole);
+        pending.markTentative(mark, whole);
         pending.add(header(1), new Txn.Rejected(-1));
         assertNull(pending.find("/a"));
         assertEquals(List.of(), pending.ephemerals(SESSION));
 
         pending.add(header(2), part);
-        pending.tried(mark, whole);
+        pending.markTentative(mark, whole);
         pending.add(header(2), whole);
         assertNotNull(pending.find("/a"));
         assertEquals(List.of("/a"), pending.ephemerals(SESSION));

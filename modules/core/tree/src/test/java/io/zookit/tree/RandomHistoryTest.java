@@ -66,7 +66,7 @@ class RandomHistoryTest {
             if (inFlight.isEmpty()) {
                 assertEquals(
                         tree.heapBytes(HeapUsageTest.WIDE),
-                        pending.triedHeapBytes(HeapUsageTest.WIDE),
+                        pending.tentativeHeapBytes(HeapUsageTest.WIDE),
                         "predicted heap");
             }
         }
@@ -111,7 +111,7 @@ class RandomHistoryTest {
             return rejected;
         }
         Txn.Multi whole = new Txn.Multi(List.copyOf(parts));
-        pending.tried(mark, whole);
+        pending.markTentative(mark, whole);
         if (random.nextBoolean()) {
             assertEquals(proposed.digest(), pending.digest(), "a look undoes the parts");
         }

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * states otherwise.
  */
 public final class ClientConnection implements Caller, CommandClient {
-
     private final int number;
     private final Connection transport;
     private final ReplyStage replies;

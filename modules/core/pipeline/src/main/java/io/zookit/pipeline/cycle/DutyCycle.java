@@ -13,7 +13,6 @@ import java.util.List;
  * each connection is sent together. {@code StateExecutor} may run several cycles in a row on one thread.
  */
 public final class DutyCycle {
-
     private final ServerClock clock;
     private final ConsensusIntake consensus;
     private final List<TimedTask> backlog;

@@ -28,7 +28,6 @@ import java.util.List;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class LeaderRequestHandler implements TimedTask {
-
     private final ServerRole role;
     private final ServerContext server;
     private final OutstandingProposals proposals;

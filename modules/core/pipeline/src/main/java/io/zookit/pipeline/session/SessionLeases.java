@@ -30,7 +30,6 @@ import java.util.Set;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class SessionLeases implements TimedTask {
-
     /**
      * The maximum interval between renewal batches. Activity is reported after 1/16 of the session timeout or after
      * this interval, whichever is shorter.
