@@ -109,7 +109,7 @@ final class ServerMistakes {
                             "responses.respondOrQueue(connection, request, InFlight.AT_FRONT);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,
-                    List.of(new Edit(PIPELINE, "RequestForwarder", "consensus.sync();", "synced();"))),
+                    List.of(new Edit(PIPELINE, "RequestForwarder", "server.ensemble().sync();", "synced();"))),
             entry(
                     Mutant.CLIENT_TAKEN_BACK_IN_TIME,
                     List.of(
