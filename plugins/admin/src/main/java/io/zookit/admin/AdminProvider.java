@@ -18,59 +18,21 @@ public final class AdminProvider implements ManagementProvider {
 
     private static final TlsSettings TLS = new TlsSettings(
             "ssl.quorum.",
-            new Setting(
-                    "ssl.needClientAuth",
-                    "false",
-                    "Requires a client certificate for HTTPS.",
-                    List.of("admin.needClientAuth")),
+            Setting.standard("ssl.needClientAuth", "admin.needClientAuth"),
             new Setting("ssl.wantClientAuth", "false", "Requests an optional client certificate for HTTPS."));
 
     private static final List<Setting> OWN = List.of(
-            new Setting(
-                    "host",
-                    "127.0.0.1",
-                    "The listen address; 0.0.0.0 means all addresses.",
-                    List.of("admin.serverAddress")),
-            new Setting(
-                    "hostNames",
-                    "",
-                    "Host names, separated by commas, under which browsers may reach the port besides"
-                            + " localhost and IP addresses, such as that of a reverse proxy.",
-                    List.of("admin.hostNames")),
-            new Setting("port", "8080", "The port; 0 selects a free port.", List.of("admin.serverPort")),
-            new Setting(
-                    "path",
-                    "/commands",
-                    "The URL path of the command list. Each command is one level below it.",
-                    List.of("admin.commandURL")),
-            new Setting(
-                    "requestMillis",
-                    "30000",
-                    "The time that a client may take to send its request headers, in milliseconds.",
-                    List.of("admin.idleTimeout")),
-            new Setting("forceHttps", "false", "Accepts only HTTPS.", List.of("admin.forceHttps")),
-            new Setting("portUnification", "false", "Accepts both HTTPS and HTTP.", List.of("admin.portUnification")),
-            new Setting(
-                    "snapshots",
-                    "true",
-                    "Enables the command snapshot, which exports all data.",
-                    List.of("admin.snapshot.enabled")),
-            new Setting(
-                    "restoring",
-                    "true",
-                    "Enables the command restore, which replaces all data.",
-                    List.of("admin.restore.enabled")),
-            new Setting(
-                    "useForwardedFor",
-                    "false",
-                    "Takes the client address of snapshot, restore, shed_connections and the history from the header X-Forwarded-For."
-                            + " Enable it only behind a proxy that overwrites the header.",
-                    List.of("IPAuthenticationProvider.usexforwardedfor")),
-            new Setting(
-                    "intervalMillis",
-                    "300000",
-                    "The minimum interval between two snapshots, and between two restores, in milliseconds.",
-                    List.of("admin.rateLimiterIntervalInMS")));
+            Setting.standard("host", "admin.serverAddress"),
+            Setting.standard("hostNames", "admin.hostNames"),
+            Setting.standard("port", "admin.serverPort"),
+            Setting.standard("path", "admin.commandURL"),
+            Setting.standard("requestMillis", "admin.idleTimeout"),
+            Setting.standard("forceHttps", "admin.forceHttps"),
+            Setting.standard("portUnification", "admin.portUnification"),
+            Setting.standard("snapshots", "admin.snapshot.enabled"),
+            Setting.standard("restoring", "admin.restore.enabled"),
+            Setting.standard("useForwardedFor", "IPAuthenticationProvider.usexforwardedfor"),
+            Setting.standard("intervalMillis", "admin.rateLimiterIntervalInMS"));
 
     /** Creates the provider. Called by the service loader. */
     public AdminProvider() {}

@@ -11,22 +11,13 @@ import java.util.List;
 public final class ConsoleProvider implements ManagementProvider {
     private static final List<Setting> SETTINGS = List.of(
             new Setting("enabled", "true", "Enables the console at /console on the admin port."),
-            new Setting(
-                    "hostNames",
-                    "",
-                    "Host names, separated by commas, under which browsers may open the console besides the"
-                            + " one in the Host header, such as that of a reverse proxy.",
-                    List.of("admin.hostNames")),
+            Setting.standard("hostNames", "admin.hostNames"),
             new Setting(
                     "users",
                     "",
                     "The users who may log in, as digest ids (user:hash) separated by commas. If there are"
                             + " none, only local browsers are served, with the permissions of an anonymous client."),
-            new Setting(
-                    "algorithm",
-                    "SHA1",
-                    "The hash algorithm of these ids.",
-                    List.of("DigestAuthenticationProvider.digestAlg")),
+            Setting.standard("algorithm", "DigestAuthenticationProvider.digestAlg"),
             new Setting("writes", "false", "Lets logged-in users change znodes, subject to the ACLs."));
 
     /** Called by the service loader. */

@@ -54,7 +54,7 @@ final class BasicKeys {
                     number(1, Integer.MAX_VALUE, "ms"),
                     3000,
                     "The length of a tick, which is the unit of initLimit, syncLimit and the default session"
-                            + " timeouts."),
+                            + " timeouts. A session expires at most one tick after its timeout."),
             file(
                     "minSessionTimeout",
                     MILLIS,
@@ -102,7 +102,11 @@ final class BasicKeys {
                             "",
                             "The allowance above jute.maxbuffer for reading transactions.")
                     .without("the size of a transaction is bounded when it is created"),
-            prefixed("extendedTypesEnabled", SWITCH, false, "Enables TTL znodes."),
+            prefixed(
+                    "extendedTypesEnabled",
+                    SWITCH,
+                    false,
+                    "Enables TTL znodes, and the Keeper feature flag CREATE_TTL."),
             prefixed("emulate353TTLNodes", SWITCH, false, "Reads TTL znodes in the format of ZooKeeper 3.5.3.")
                     .without(
                             "only the format of 3.5.4 and later is supported. TTL znodes that ZooKeeper 3.5.3 created are"

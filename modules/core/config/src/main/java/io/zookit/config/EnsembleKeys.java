@@ -57,12 +57,14 @@ final class EnsembleKeys {
                     SWITCH,
                     true,
                     "Starts a standalone server if there is only one server line. With false, one server"
-                            + " forms an ensemble that can grow."),
+                            + " forms an ensemble that can grow. With true, a reconfiguration must leave at least two"
+                            + " voters."),
             file(
                     "dynamicConfigFile",
                     PATH,
                     "",
-                    "The file that holds the server, group and weight lines. A reconfiguration updates this key."),
+                    "The file that holds the server, group and weight lines. A reconfiguration updates this"
+                            + " key. The hexadecimal suffix is the configuration version."),
             file(
                     "peerType",
                     text("participant or observer"),
@@ -85,8 +87,16 @@ final class EnsembleKeys {
                     false,
                     "Upgrades a local session to a global one when it creates an ephemeral znode, which"
                             + " otherwise fails. Use the same value on all members."),
-            file("reconfigEnabled", SWITCH, false, "Enables dynamic reconfiguration of the ensemble."),
-            file("observerMasterPort", PORT, 0, "The port on which followers serve observers.")
+            file(
+                    "reconfigEnabled",
+                    SWITCH,
+                    false,
+                    "Lets clients reconfigure the ensemble, and adopts newer configurations from other" + " members."),
+            file(
+                            "observerMasterPort",
+                            PORT,
+                            0,
+                            "The port on which followers serve observers; with 0, observers connect to the leader.")
                     .ofPlugin(),
             file("oraclePath", PATH, "", "The file that breaks the tie in an ensemble of two.")
                     .without(

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -77,5 +78,15 @@ public record Key(
             case PREFIXED -> "zookeeper." + name;
             case BARE -> name;
         };
+    }
+
+    /** Concatenates lists of keys. */
+    @SafeVarargs
+    static List<Key> concat(List<Key>... parts) {
+        List<Key> all = new ArrayList<>();
+        for (List<Key> part : parts) {
+            all.addAll(part);
+        }
+        return List.copyOf(all);
     }
 }

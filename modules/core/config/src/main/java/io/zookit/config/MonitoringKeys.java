@@ -6,7 +6,6 @@ import static io.zookit.config.ValueForm.CLASS;
 import static io.zookit.config.ValueForm.COUNT;
 import static io.zookit.config.ValueForm.DECIMAL;
 import static io.zookit.config.ValueForm.MILLIS;
-import static io.zookit.config.ValueForm.PATH;
 import static io.zookit.config.ValueForm.PORT;
 import static io.zookit.config.ValueForm.SWITCH;
 import static io.zookit.config.ValueForm.TEXT;
@@ -22,7 +21,7 @@ final class MonitoringKeys {
     private static final String OWN_WATCHES = "watches are removed when their connection closes, without a cleaner";
     private static final String NO_JMX_LOG = "logging is configured in logback.xml";
 
-    static final List<Key> KEYS = List.of(
+    private static final List<Key> PORTS = List.of(
             prefixed(
                     "admin.enableServer",
                     words(SwitchWords.OFF_BY_SMALL_FALSE),
@@ -30,7 +29,7 @@ final class MonitoringKeys {
                     "Enables the admin server, which serves the HTTP commands and the console."),
             prefixed("admin.serverAddress", ADDRESS, "127.0.0.1", "The listen address of the admin server.")
                     .ofPlugin(),
-            prefixed("admin.serverPort", PORT, 8080, "The port of the admin server.")
+            prefixed("admin.serverPort", PORT, 8080, "The port of the admin server; 0 selects a free port.")
                     .ofPlugin(),
             prefixed(
                             "admin.idleTimeout",
@@ -80,37 +79,21 @@ final class MonitoringKeys {
             Key.file(
                             "metricsProvider.httpPort",
                             PORT,
-                            7000,
-                            "The HTTP port of the Prometheus endpoint. If httpsPort is set, it is opened only if it"
-                                    + " is set explicitly.")
+                            "",
+                            "The HTTP port of the Prometheus endpoint; 0 selects a free port. The default is 7000, or"
+                                    + " none if httpsPort is set. metrics.prometheus.port=-1 also disables it.")
                     .ofPlugin(),
-            Key.file("metricsProvider.httpsPort", PORT, "", "The HTTPS port of the Prometheus endpoint.")
-                    .ofPlugin(),
-            ssl(
-                    "keyStore.location",
-                    PATH,
-                    "",
-                    "The key store with this server's private key and certificate chain, or the directory of"
-                            + " a Kubernetes TLS Secret."),
-            ssl("keyStore.password", TEXT, "", "The password of the key store."),
-            ssl("keyStore.passwordPath", PATH, "", "A file that contains the password of the key store."),
-            ssl(
-                    "keyStore.type",
-                    TEXT,
-                    "",
-                    "The format of the key store: PEM, JKS, PKCS12 or BCFKS. By default it is detected."),
-            ssl("trustStore.location", PATH, "", "The trust store with the CA certificates that verify peers."),
-            ssl("trustStore.password", TEXT, "", "The password of the trust store."),
-            ssl("trustStore.passwordPath", PATH, "", "A file that contains the password of the trust store."),
-            ssl(
-                    "trustStore.type",
-                    TEXT,
-                    "",
-                    "The format of the trust store: PEM, JKS, PKCS12 or BCFKS. By default it is detected."),
+            Key.file(
+                            "metricsProvider.httpsPort",
+                            PORT,
+                            "",
+                            "The HTTPS port of the Prometheus endpoint. If it equals the HTTP port, that port accepts"
+                                    + " both protocols.")
+                    .ofPlugin());
+
+    private static final List<Key> OTHERS = List.of(
             ssl("need.client.auth", SWITCH, true, "Requires a client certificate on the HTTPS port."),
             ssl("want.client.auth", SWITCH, true, "Requests an optional client certificate on the HTTPS port."),
-            ssl("enabledProtocols", TEXT, "", "The accepted TLS versions, separated by commas."),
-            ssl("ciphersuites", TEXT, "", "The accepted cipher suites, separated by commas."),
             Key.file("metricsProvider.exportJvmInfo", SWITCH, true, "Includes JVM and process metrics.")
                     .ofPlugin(),
             Key.file("metricsProvider.numWorkerThreads", TEXT, 1, "The number of threads that record summaries.")
@@ -167,6 +150,8 @@ final class MonitoringKeys {
                     .without(NO_JMX_LOG),
             prefixed("jmx.log4j.mbean", TEXT, "", "The name of the Log4j MBean.")
                     .without(NO_JMX_LOG));
+
+    static final List<Key> KEYS = Key.concat(PORTS, TlsPortKeys.stores("metricsProvider.ssl.", Spelling.FILE), OTHERS);
 
     private MonitoringKeys() {}
 

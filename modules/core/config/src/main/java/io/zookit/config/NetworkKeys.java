@@ -92,7 +92,8 @@ final class NetworkKeys {
                             "client.portUnification",
                             SWITCH,
                             false,
-                            "Accepts both TLS and plaintext connections on clientPort.")
+                            "Accepts both TLS and plaintext connections on clientPort. A client that is silent for"
+                                    + " ssl.handshakeDetectionTimeoutMillis is treated as plaintext.")
                     .ofPlugin(),
             prefixed(
                             "commitProcessor.numWorkerThreads",
@@ -155,7 +156,8 @@ final class NetworkKeys {
                     "largeRequestMaxBytes",
                     number(1, Long.MAX_VALUE, "bytes").orDefault(),
                     104_857_600,
-                    "The memory for requests in flight, at which the server stops reading from the largest consumers. If it is not set, it is at most 1/32 of the heap."),
+                    "The memory for requests in flight, at which the server stops reading from the largest"
+                            + " consumers. The default is lowered to 1/32 of the heap if that is less."),
             prefixed(
                     "connection_throttle_tokens",
                     number(0, Integer.MAX_VALUE, ""),

@@ -5,7 +5,6 @@ import static io.zookit.config.Key.file;
 import static io.zookit.config.Key.prefixed;
 import static io.zookit.config.ValueForm.CLASS;
 import static io.zookit.config.ValueForm.COUNT;
-import static io.zookit.config.ValueForm.DURATION;
 import static io.zookit.config.ValueForm.MILLIS;
 import static io.zookit.config.ValueForm.PATH;
 import static io.zookit.config.ValueForm.STRICT_SWITCH;
@@ -20,7 +19,7 @@ import java.util.List;
 final class SecurityKeys {
     private static final String OWN_RENEWAL = "tickets are renewed by logging in again when they are needed";
 
-    static final List<Key> KEYS = List.of(
+    private static final List<Key> AUTHENTICATION = List.of(
             prefixed(
                     "skipACL",
                     words(SwitchWords.ON_BY_YES),
@@ -37,7 +36,8 @@ final class SecurityKeys {
                             "DigestAuthenticationProvider.digestAlg",
                             TEXT,
                             "SHA1",
-                            "The hash algorithm of digest ids. Existing ids stop matching if it is changed.")
+                            "The hash algorithm of digest ids, by its Java name, such as SHA-256. Existing ids stop"
+                                    + " matching if it is changed.")
                     .ofPlugin(),
             prefixed(
                             "DigestAuthenticationProvider.superDigest",
@@ -49,20 +49,22 @@ final class SecurityKeys {
                             "X509AuthenticationProvider.superUser",
                             TEXT,
                             "",
-                            "The x509 identity of a superuser who bypasses all ACLs.")
+                            "The x509 identity of a superuser who bypasses all ACLs. It is a certificate subject in"
+                                    + " RFC 2253 form, or an alternative name.")
                     .ofPlugin(),
             prefixed(
                             "IPAuthenticationProvider.usexforwardedfor",
                             SWITCH,
                             false,
-                            "Takes the client address of the admin commands snapshot, restore and shed_connections"
-                                    + " from the header X-Forwarded-For. Enable it only behind a proxy that overwrites the header.")
+                            "Takes the client address of the admin commands snapshot, restore and shed_connections,"
+                                    + " and of the history, from the header X-Forwarded-For. Enable it only behind a proxy that"
+                                    + " overwrites the header.")
                     .ofPlugin(),
             prefixed(
                             "SASLAuthenticationProvider.superPassword",
                             TEXT,
                             "",
-                            "The DIGEST-MD5 password of the SASL user super.")
+                            "The DIGEST-MD5 password of the SASL user super, who matches every sasl ACL entry.")
                     .ofPlugin(),
             prefixed("superUser", TEXT, "", "The SASL identity of a superuser who bypasses all ACLs.")
                     .ofPlugin(),
@@ -102,7 +104,7 @@ final class SecurityKeys {
                             TEXT,
                             "",
                             "The names of this ensemble, separated by commas. A client that authenticates with"
-                                    + " another ensemble name is disconnected.")
+                                    + " another ensemble name is disconnected. If none is set, any name is accepted.")
                     .ofPlugin(),
             prefixed("enableEagerACLCheck", SWITCH, false, "Checks ACLs on a follower before it forwards a write.")
                     .without("the leader checks every write, with the same result"),
@@ -121,7 +123,12 @@ final class SecurityKeys {
                             + " accepts both kinds, make issues new ones and accepts both, and require accepts only new ones."),
             prefixed("sasl.serverconfig", TEXT, "Server", "The JAAS section for client logins.")
                     .ofPlugin(),
-            bare("java.security.auth.login.config", PATH, "", "The JAAS file. Setting it enables SASL for clients.")
+            bare(
+                            "java.security.auth.login.config",
+                            PATH,
+                            "",
+                            "The JAAS file. Setting it enables SASL for clients. The default is the JVM's login"
+                                    + " configuration.")
                     .ofPlugin(),
             prefixed(
                             "kerberos.canonicalizeHostNames",
@@ -139,7 +146,8 @@ final class SecurityKeys {
                             "kerberos.removeRealmFromPrincipal",
                             SWITCH,
                             false,
-                            "Removes the realm from Kerberos identities, so that alice@REALM becomes alice.")
+                            "Removes the realm from Kerberos identities, so that alice@REALM becomes alice. A"
+                                    + " principal that no security.auth_to_local rule matches keeps its realm.")
                     .ofPlugin(),
             prefixed(
                             "kerberos.shutdownTimeoutMs",
@@ -151,8 +159,9 @@ final class SecurityKeys {
             prefixed(
                             "security.auth_to_local",
                             TEXT,
-                            "",
-                            "The rules that map Kerberos principals to user names, in Hadoop's syntax.")
+                            "DEFAULT",
+                            "The rules that map Kerberos principals to user names, in Hadoop's syntax. DEFAULT"
+                                    + " matches the principals of the default realm.")
                     .ofPlugin(),
             prefixed(
                             "requireKerberosConfig",
@@ -174,40 +183,14 @@ final class SecurityKeys {
                             SWITCH,
                             true,
                             "Reloads changed key stores and trust stores of the client port without a restart.")
-                    .ofPlugin(),
-            tls(
-                    "keyStore.location",
-                    PATH,
-                    "",
-                    "The key store with this server's private key and certificate chain, or the directory of"
-                            + " a Kubernetes TLS Secret."),
-            tls("keyStore.password", TEXT, "", "The password of the key store."),
-            tls("keyStore.passwordPath", PATH, "", "A file that contains the password of the key store."),
-            tls(
-                    "keyStore.type",
-                    TEXT,
-                    "",
-                    "The format of the key store: PEM, JKS, PKCS12 or BCFKS. By default it is detected."),
-            tls("trustStore.location", PATH, "", "The trust store with the CA certificates that verify peers."),
-            tls("trustStore.password", TEXT, "", "The password of the trust store."),
-            tls("trustStore.passwordPath", PATH, "", "A file that contains the password of the trust store."),
-            tls(
-                    "trustStore.type",
-                    TEXT,
-                    "",
-                    "The format of the trust store: PEM, JKS, PKCS12 or BCFKS. By default it is detected."),
+                    .ofPlugin());
+
+    private static final List<Key> TLS = List.of(
             tls(
                     "protocol",
                     TEXT,
                     "TLSv1.3",
                     "The accepted TLS versions, separated by commas, if enabledProtocols is not set."),
-            tls("enabledProtocols", TEXT, "", "The accepted TLS versions, separated by commas."),
-            tls("ciphersuites", TEXT, "", "The accepted cipher suites, separated by commas."),
-            tls(
-                    "context.supplier.class",
-                    CLASS,
-                    "",
-                    "A Supplier of an SSLContext that is used instead of the key store and the trust store."),
             tls("hostnameVerification", SWITCH, true, "With false, disables ssl.clientHostnameVerification too."),
             tls(
                     "clientHostnameVerification",
@@ -219,14 +202,7 @@ final class SecurityKeys {
                     SWITCH,
                     false,
                     "With ssl.clientHostnameVerification, also accepts a certificate for the reverse DNS name of the client's address."),
-            tls("crl", SWITCH, false, "Checks certificates against revocation lists (CRLs)."),
-            tls("ocsp", SWITCH, false, "Checks certificates with OCSP."),
             tls("clientAuth", TEXT, "need", "Whether clients must present a certificate: need, want or none."),
-            tls(
-                    "handshakeDetectionTimeoutMillis",
-                    DURATION,
-                    5000,
-                    "The time to wait for the first bytes of a new connection on a port that accepts TLS."),
             tls(
                     "authProvider",
                     TEXT,
@@ -239,7 +215,8 @@ final class SecurityKeys {
                     "clientCertIdType",
                     TEXT,
                     "SDN",
-                    "The source of an x509 identity: SDN for the subject, or SAN for a subject alternative name."),
+                    "The source of an x509 identity: SDN for the subject, or SAN for a subject alternative"
+                            + " name. SAN falls back to the subject."),
             certificate(
                     "clientCertIdSanMatchType",
                     COUNT,
@@ -249,7 +226,7 @@ final class SecurityKeys {
                     "clientCertIdSanMatchRegex",
                     TEXT,
                     ".*",
-                    "A regular expression that selects one alternative name of that type."),
+                    "A regular expression that must be found in exactly one alternative name of that type."),
             certificate(
                     "clientCertIdSanExtractRegex",
                     TEXT,
@@ -266,6 +243,12 @@ final class SecurityKeys {
                             60_000,
                             "The minimum interval between Kerberos logins of this server.")
                     .ofPlugin());
+
+    static final List<Key> KEYS = Key.concat(
+            AUTHENTICATION,
+            TlsPortKeys.stores("ssl.", Spelling.PREFIXED),
+            TlsPortKeys.handshakes("ssl.", Spelling.PREFIXED),
+            TLS);
 
     private SecurityKeys() {}
 

@@ -29,7 +29,8 @@ final class StorageKeys {
                             "preAllocSize",
                             number(1, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             65_536,
-                            "The disk space that is preallocated for the transaction log at a time.")
+                            "The disk space that is preallocated for the transaction log at a time, from 4 to"
+                                    + " 1048576. mapdb uses less when disk space is low.")
                     .ofPlugin(),
             prefixed(
                             "fsync.warningthresholdms",
@@ -72,8 +73,9 @@ final class StorageKeys {
             prefixed(
                             "snapshot.compression.method",
                             text("gz or snappy"),
-                            "",
-                            "The compression of new snapshots with plugin.storage=files.")
+                            "none",
+                            "The compression of new snapshots with plugin.storage=files. All formats are always"
+                                    + " readable.")
                     .ofPlugin(),
             prefixed("snapshot.trust.empty", SWITCH, false, "Allows startup from a log without a snapshot.")
                     .without("the storage detects by itself whether a log is complete"),
@@ -86,8 +88,8 @@ final class StorageKeys {
                     "db.autocreate",
                     SWITCH,
                     true,
-                    "Lets a member without data vote. With false, it votes only if dataDir contains the file"
-                            + " initialize."),
+                    "Lets a member without data vote as long as no other member has data. With false, it"
+                            + " votes only if dataDir contains the file initialize."),
             prefixed("flushDelay", MILLIS, 0, "The time that a batch of transactions may wait for more.")
                     .without(ONE_SYNC),
             prefixed(

@@ -1,8 +1,13 @@
 package io.zookit.kernel;
 
+import io.zookit.config.Key;
+import io.zookit.config.KeyCatalogue;
+import io.zookit.config.NearestName;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings that one plugin declares, for a configuration reference.
@@ -11,4 +16,35 @@ import java.util.List;
  * @param id the name that selects the plugin in the configuration
  * @param settings all declared settings; each has the key {@code <kind>.<id>.<name>}
  */
-public record DeclaredSettings(PluginKind kind, String id, List<Setting> settings) {}
+public record DeclaredSettings(PluginKind kind, String id, List<Setting> settings) {
+    /**
+     * Returns the settings with the defaults and descriptions that they {@linkplain Setting#standard inherit}.
+     *
+     * @throws IllegalArgumentException if a setting refers to a standard key that does not exist
+     */
+    public static List<Setting> resolve(List<Setting> declared) {
+        List<Setting> resolved = new ArrayList<>();
+        for (Setting setting : declared) {
+            Optional<String> key = setting.standardKey();
+            resolved.add(key.isPresent() ? inherit(setting, key.get()) : setting);
+        }
+        return List.copyOf(resolved);
+    }
+
+    private static Setting inherit(Setting setting, String name) {
+        Key key = KeyCatalogue.find(name).orElse(null);
+        if (key == null || !key.name().equals(name)) {
+            throw new IllegalArgumentException("the setting " + setting.name() + " refers to the unknown standard key "
+                    + name + "." + NearestName.question(name, KeyCatalogue.names()));
+        }
+        // The default of a pattern applies to one key, but the setting holds the lines of all matching keys.
+        boolean inheritsDefault = setting.defaultValue() == null
+                && !key.isPattern()
+                && !key.defaultValue().isEmpty();
+        return new Setting(
+                setting.name(),
+                inheritsDefault ? key.defaultValue() : setting.defaultValue(),
+                key.meaning(),
+                setting.aliases());
+    }
+}

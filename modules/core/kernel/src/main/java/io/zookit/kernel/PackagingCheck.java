@@ -116,15 +116,16 @@ public final class PackagingCheck {
             if (candidates.isEmpty() && found.isEmpty()) {
                 problems.add(directory.place() + ": no provider was found in its layer.");
             }
-            candidates.forEach(this::checkSettings);
-            candidates.forEach(this::checkCreate);
+            Map<DiscoveredPlugin, List<Setting>> declared = Plugins.declared(candidates, found);
+            declared.forEach(this::checkSettings);
+            declared.forEach(this::checkCreate);
         });
         found.forEach(problem -> problems.add(problem.message()));
     }
 
-    private void checkSettings(DiscoveredPlugin candidate) {
+    private void checkSettings(DiscoveredPlugin candidate, List<Setting> settings) {
         Set<String> names = new HashSet<>();
-        for (Setting setting : candidate.provider().settings()) {
+        for (Setting setting : settings) {
             String shown = candidate.name() + ": the setting \"" + setting.name() + "\" ";
             if (!setting.name().matches("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*")) {
                 problems.add(shown + "cannot be written as a key. Use letters, digits, dots and dashes.");
@@ -141,12 +142,11 @@ public final class PackagingCheck {
         }
     }
 
-    private void checkCreate(DiscoveredPlugin candidate) {
+    private void checkCreate(DiscoveredPlugin candidate, List<Setting> settings) {
         if (candidate.provider() instanceof StorageWrapperProvider) {
             // It needs a storage to wrap; StorageWrapperContract supplies one.
             return;
         }
-        List<Setting> settings = candidate.provider().settings();
         Config config =
                 Config.of(Map.of("dataDir", workDirectory.toAbsolutePath().toString()));
         PluginSettings values = new PluginSettings(candidate.name(), settings, config, new ArrayList<>());

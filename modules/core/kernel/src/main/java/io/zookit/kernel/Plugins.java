@@ -232,7 +232,8 @@ public final class Plugins {
             try {
                 settings.put(
                         candidate,
-                        List.copyOf(ContextLoader.of(candidate.provider()).call(candidate.provider()::settings)));
+                        DeclaredSettings.resolve(
+                                ContextLoader.of(candidate.provider()).call(candidate.provider()::settings)));
             } catch (RuntimeException | Error broken) {
                 problems.add(Problem.error(candidate.place() + ": the plugin " + candidate.name()
                         + " failed to return its settings: " + broken));

@@ -35,8 +35,13 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
                 .filter(setting -> !setting.name().equals(CLIENT_AUTH))
                 .map(setting -> STANDARD.stream().anyMatch(setting.name()::startsWith)
                         ? setting
-                        : new Setting(setting.name(), setting.defaultValue(), setting.description()));
+                        : withoutAlias(setting.name()));
         return Stream.concat(Stream.of(need, want), shared).toList();
+    }
+
+    /** Declares a setting with the default and description of the client port's key, which does not set it. */
+    private static Setting withoutAlias(String name) {
+        return new Setting(name, null, Setting.standard(name, name).description());
     }
 
     /**

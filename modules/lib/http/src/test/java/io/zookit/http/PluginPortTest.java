@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class PluginPortTest {
     private static final TlsSettings TLS = new TlsSettings(
-            "own.ssl.",
+            "metricsProvider.ssl.",
             new Setting("ssl.needClientAuth", "false", "Whether one is needed.", List.of("own.need")),
             new Setting("ssl.wantClientAuth", "false", "Whether one is wanted."));
 

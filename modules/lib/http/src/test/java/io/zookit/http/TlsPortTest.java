@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /** Ports of plugins as their clients come to them: plain, by TLS, with certificates and without. */
 class TlsPortTest {
     private static final TlsSettings TLS = new TlsSettings(
-            "own.ssl.",
+            "metricsProvider.ssl.",
             new Setting("ssl.needClientAuth", "false", "Whether one is needed.", List.of("own.need")),
             new Setting("ssl.wantClientAuth", "false", "Whether one is wanted."));
 

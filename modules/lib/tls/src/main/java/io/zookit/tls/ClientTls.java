@@ -53,18 +53,17 @@ public final class ClientTls {
     }
 
     /**
-     * Returns the TLS settings of a client. Their names start with {@code ssl.}.
+     * Returns the TLS settings of a client. Their names start with {@code ssl.}. They have their own defaults, because a
+     * client does not use the server's key catalog.
      *
      * @param prefix the prefix of the setting names that users write, such as {@code zookeeper.ssl.}
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
-        all.addAll(StoreSettings.declared(
-                KEYS, prefix, "The key store with the client's private key and certificate: PEM, JKS or PKCS12."));
-        all.addAll(StoreSettings.declared(
-                AUTHORITIES, prefix, "The trust store with the CA certificates that verify servers."));
+        all.addAll(StoreSettings.declared(KEYS, prefix));
+        all.addAll(StoreSettings.declared(AUTHORITIES, prefix));
         all.addAll(TlsRules.declaredForClients(prefix));
-        all.addAll(Revocation.declared(prefix));
+        Revocation.declared(prefix).forEach(check -> all.add(check.withDefault("false")));
         return List.copyOf(all);
     }
 

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -42,7 +41,6 @@ public final class PeerTls {
     private static final String NAMES = "ssl.hostnameVerification";
     private static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
     private static final String REVERSE = ServerTls.REVERSE_DNS;
-    private static final Set<String> OWN = Set.of(NAMES, CLIENT_NAMES, REVERSE);
 
     private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
 
@@ -64,22 +62,7 @@ public final class PeerTls {
 
     /** Returns the settings that a plugin declares for quorum TLS. Their names start with {@code ssl.}. */
     public static List<Setting> settings() {
-        List<Setting> all = new ArrayList<>(ServerTls.settings(PREFIX));
-        Setting protocol = TlsRules.protocolBetweenServers(PREFIX);
-        all.replaceAll(setting -> setting.name().equals(protocol.name()) ? protocol : setting);
-        all.removeIf(setting -> OWN.contains(setting.name()));
-        all.add(setting(NAMES, "true", "Requires a member's certificate to match the host in its server line."));
-        all.add(setting(
-                CLIENT_NAMES,
-                "true",
-                "Requires the certificate of a connecting member to match the host in one of the server lines."));
-        all.add(setting(
-                REVERSE, "false", "Also accepts a certificate for a member's IP address or its reverse DNS name."));
-        return List.copyOf(all);
-    }
-
-    private static Setting setting(String name, String value, String description) {
-        return new Setting(name, value, description, List.of(PREFIX + name.substring("ssl.".length())));
+        return ServerTls.settings(PREFIX);
     }
 
     /**

@@ -33,13 +33,7 @@ record Revocation(boolean lists, boolean online) {
      * @param prefix the prefix of the ZooKeeper keys
      */
     static List<Setting> declared(String prefix) {
-        return List.of(
-                new Setting(
-                        LISTS,
-                        "false",
-                        "Checks certificates against revocation lists (CRLs).",
-                        List.of(prefix + "crl")),
-                new Setting(ONLINE, "false", "Checks certificates with OCSP.", List.of(prefix + "ocsp")));
+        return TlsKeys.settings(prefix, LISTS, ONLINE);
     }
 
     /**

@@ -100,33 +100,15 @@ public final class ServerTls {
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
-        all.addAll(StoreSettings.declared(
-                KEYS,
-                prefix,
-                "The key store with this server's private key and certificate chain (PEM, JKS or"
-                        + " PKCS12), or a directory with tls.crt and tls.key."));
-        all.addAll(StoreSettings.declared(
-                AUTHORITIES,
-                prefix,
-                "The trust store with the CA certificates that verify peers, or a directory with ca.crt."));
+        all.addAll(StoreSettings.declared(KEYS, prefix));
+        all.addAll(StoreSettings.declared(AUTHORITIES, prefix));
         all.addAll(TlsRules.declared(prefix));
-        all.add(new Setting(
-                REVERSE_DNS,
-                "false",
-                "With ssl.clientHostnameVerification, also accepts a certificate for the reverse DNS name of the client's address.",
-                List.of(prefix + "allowReverseDnsLookup")));
+        all.add(TlsKeys.setting(prefix, REVERSE_DNS));
         all.addAll(Revocation.declared(prefix));
-        all.add(new Setting(
-                SuppliedContext.SETTING,
-                null,
-                "A java.util.function.Supplier of an SSLContext, on the server's class path, that is"
-                        + " used instead of the stores.",
-                List.of(prefix + "context.supplier.class")));
-        all.add(new Setting(
-                SCHEME,
-                "x509",
-                "The scheme that authenticates client certificates. Only x509 is supported.",
-                List.of(prefix + "authProvider")));
+        all.add(TlsKeys.setting(prefix, SuppliedContext.SETTING));
+        // Only the client port has a standard key for the scheme.
+        Setting scheme = TlsKeys.setting(TlsKeys.PREFIX, SCHEME);
+        all.add(new Setting(SCHEME, null, scheme.description(), List.of(TlsKeys.key(prefix, SCHEME))));
         return List.copyOf(all);
     }
 

@@ -33,26 +33,9 @@ record StoreSettings(
      * Returns the settings of a store.
      *
      * @param prefix the part of the ZooKeeper keys that precedes the store name
-     * @param what the description of the location setting
      */
-    static List<Setting> declared(String store, String prefix, String what) {
-        return List.of(
-                setting(store, prefix, LOCATION, what),
-                setting(
-                        store,
-                        prefix,
-                        TYPE,
-                        "The format of the store: PEM, JKS, PKCS12 or BCFKS. By default it is detected."),
-                setting(store, prefix, PASSWORD, "The password of the store."),
-                setting(store, prefix, PASSWORD_PATH, "A file that contains the password of the store."));
-    }
-
-    private static Setting setting(String store, String prefix, String name, String description) {
-        return new Setting(store + name, null, description, List.of(key(store, prefix) + name));
-    }
-
-    private static String key(String store, String prefix) {
-        return prefix + store.substring("ssl.".length());
+    static List<Setting> declared(String store, String prefix) {
+        return TlsKeys.settings(prefix, store + LOCATION, store + TYPE, store + PASSWORD, store + PASSWORD_PATH);
     }
 
     /** Reads the settings of a store. Returns empty if no location is set. */
@@ -60,7 +43,7 @@ record StoreSettings(
         return path(store + LOCATION, settings)
                 .map(location -> new StoreSettings(
                         store,
-                        key(store, prefix),
+                        TlsKeys.key(prefix, store),
                         location,
                         type(store + TYPE, settings),
                         settings.text(store + PASSWORD).orElse(""),

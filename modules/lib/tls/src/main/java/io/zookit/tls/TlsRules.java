@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLParameters;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS parameters of a port or client, other than key material.
@@ -28,8 +27,7 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
 
     private static final String NEWEST = "TLSv1.3";
     /**
-     * The default protocols for clients and for connections between servers. TLS 1.2 is included because ZooKeeper
-     * before 3.9 enables no other version.
+     * The default protocols of a client. ZooKeeper before 3.9 enables only TLS 1.2.
      */
     private static final String EITHER = "TLSv1.3,TLSv1.2";
     /**
@@ -57,43 +55,16 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
             "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
 
     static List<Setting> declared(String prefix) {
-        return List.of(
-                setting(PROTOCOL, prefix, NEWEST, "The TLS versions to accept if ssl.enabledProtocols is not set."),
-                setting(PROTOCOLS, prefix, null, "The accepted TLS versions, separated by commas."),
-                setting(CIPHER_SUITES, prefix, null, "The accepted cipher suites, separated by commas."),
-                setting(
-                        CLIENT_AUTH,
-                        prefix,
-                        "need",
-                        "Whether peers must present a certificate: need, want (optional) or none."),
-                setting(NAMES, prefix, "true", "With false, disables ssl.clientHostnameVerification too."),
-                setting(
-                        CLIENT_NAMES,
-                        prefix,
-                        "false",
-                        "Requires a client's certificate to match the IP address that it connects from."));
-    }
-
-    /** Returns the protocol setting for connections between servers. */
-    static Setting protocolBetweenServers(String prefix) {
-        return setting(PROTOCOL, prefix, EITHER, "The TLS versions to accept if ssl.enabledProtocols is not set.");
+        return TlsKeys.settings(prefix, PROTOCOL, PROTOCOLS, CIPHER_SUITES, CLIENT_AUTH, NAMES, CLIENT_NAMES);
     }
 
     /** Returns the settings for a client, which verifies only the server's certificate. */
     static List<Setting> declaredForClients(String prefix) {
         return List.of(
-                setting(PROTOCOL, prefix, EITHER, "The TLS versions to offer if ssl.enabledProtocols is not set."),
-                setting(PROTOCOLS, prefix, null, "The offered TLS versions, separated by commas."),
-                setting(CIPHER_SUITES, prefix, null, "The cipher suites that are offered, separated by commas."),
-                setting(
-                        NAMES,
-                        prefix,
-                        "true",
-                        "Requires the server's certificate to match the host in the connect string."));
-    }
-
-    private static Setting setting(String name, String prefix, @Nullable String value, String description) {
-        return new Setting(name, value, description, List.of(prefix + name.substring("ssl.".length())));
+                TlsKeys.setting(prefix, PROTOCOL).withDefault(EITHER),
+                TlsKeys.setting(prefix, PROTOCOLS),
+                TlsKeys.setting(prefix, CIPHER_SUITES),
+                TlsKeys.setting(prefix, NAMES).withDefault("true"));
     }
 
     /**

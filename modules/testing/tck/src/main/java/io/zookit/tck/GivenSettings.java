@@ -1,5 +1,6 @@
 package io.zookit.tck;
 
+import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
@@ -16,7 +17,7 @@ import java.util.Optional;
  */
 record GivenSettings(String prefix, List<Setting> declared, Map<String, String> given) implements Settings {
     GivenSettings {
-        declared = List.copyOf(declared);
+        declared = DeclaredSettings.resolve(declared);
         given = Map.copyOf(given);
         for (String name : given.keySet()) {
             find(declared, name);

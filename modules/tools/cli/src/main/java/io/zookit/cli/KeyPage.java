@@ -8,6 +8,7 @@ import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.Setting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -87,11 +88,15 @@ final class KeyPage {
     }
 
     private void addCommon() {
-        addHead("## Common settings", "Key", "Default", "Description");
-        for (String name : COMMON) {
-            Key key = KeyCatalogue.find(name).orElseThrow();
-            addRow(code(key.name()), defaultValue(key), description(key));
-        }
+        page.append("\n## Common settings\n\nMost installations set only these keys.\n\n");
+        KeyCatalogue.groups().forEach((title, keys) -> {
+            List<String> common =
+                    keys.stream().map(Key::name).filter(COMMON::contains).toList();
+            if (!common.isEmpty()) {
+                String anchor = title.toLowerCase(Locale.ROOT).replace(' ', '-');
+                page.append("- [" + title + "](#" + anchor + "): " + codes(common) + "\n");
+            }
+        });
     }
 
     private void addGroup(String title, List<Key> keys) {
@@ -102,9 +107,9 @@ final class KeyPage {
         for (Key key : used) {
             addRow(
                     code(key.name()),
-                    defaultValue(key),
+                    code(key.defaultValue()),
                     description(key),
-                    key.propertyName().isEmpty() ? "" : code(key.propertyName()),
+                    code(key.propertyName()),
                     String.join(", ", settingsByAlias.getOrDefault(key.name(), List.of())));
         }
     }
@@ -135,10 +140,6 @@ final class KeyPage {
                 && !settingsByAlias.containsKey(key.name());
     }
 
-    private static String defaultValue(Key key) {
-        return key.defaultValue().isEmpty() ? "" : code(key.defaultValue());
-    }
-
     private static String description(Key key) {
         String refusal = key.effect() == Effect.REFUSED
                 ? " Any value but the default fails startup, because " + key.reason() + "."
@@ -151,25 +152,27 @@ final class KeyPage {
 
                 ## Plugin settings
 
-                A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected. Its standard key sets it in every selected
-                plugin that has such a setting.
+                A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected. Most settings are another name for a key
+                above, and are listed in its row. The key applies to every plugin, and the setting overrides it for one. These are the others.
                 """);
         for (DeclaredSettings plugin : plugins) {
-            if (!plugin.settings().isEmpty()) {
-                String title = "### " + plugin.kind().word() + " " + plugin.id();
-                addHead(title, "Setting", "Standard key", "Default", "Description");
-                for (Setting setting : plugin.settings()) {
-                    String standing = Objects.requireNonNullElse(setting.defaultValue(), "");
-                    addRow(
-                            code(name(plugin, setting)),
-                            String.join(
-                                    ", ",
-                                    setting.aliases().stream()
-                                            .map(KeyPage::code)
-                                            .toList()),
-                            standing.isEmpty() ? "" : code(standing),
-                            setting.description());
-                }
+            List<Setting> own = plugin.settings().stream()
+                    .filter(setting -> !isListedWithItsKey(setting))
+                    .toList();
+            if (!own.isEmpty()) {
+                addHead(
+                        "### " + plugin.kind().word() + " " + plugin.id(),
+                        "Setting",
+                        "Standard key",
+                        "Default",
+                        "Description");
+            }
+            for (Setting setting : own) {
+                addRow(
+                        code(name(plugin, setting)),
+                        codes(setting.aliases()),
+                        code(Objects.requireNonNullElse(setting.defaultValue(), "")),
+                        setting.description());
             }
         }
         List<String> without = plugins.stream()
@@ -181,6 +184,12 @@ final class KeyPage {
                     .append(String.join(", ", without))
                     .append(".\n");
         }
+    }
+
+    private static boolean isListedWithItsKey(Setting setting) {
+        return setting.aliases().stream()
+                .flatMap(alias -> KeyCatalogue.find(alias).stream())
+                .anyMatch(key -> key.meaning().equals(setting.description()));
     }
 
     private void addHead(String title, String... columns) {
@@ -202,7 +211,11 @@ final class KeyPage {
     }
 
     private static String code(String text) {
-        return "`" + text + "`";
+        return text.isEmpty() ? "" : "`" + text + "`";
+    }
+
+    private static String codes(List<String> texts) {
+        return String.join(", ", texts.stream().map(KeyPage::code).toList());
     }
 
     private static String unit(ValueForm form) {

@@ -16,9 +16,10 @@ class KeyPageTest {
             new DeclaredSettings(
                     PluginKind.STORAGE,
                     "rocks",
-                    List.of(
+                    DeclaredSettings.resolve(List.of(
+                            Setting.standard("growth", "preAllocSize"),
                             new Setting("force", "yes", "Whether | it waits.", List.of("forceSync")),
-                            new Setting("more", null, "Something else."))),
+                            new Setting("more", null, "Something else.")))),
             new DeclaredSettings(PluginKind.AUTH, "world", List.of())));
 
     private static void assertRow(String row) {
@@ -26,10 +27,15 @@ class KeyPageTest {
     }
 
     @Test
-    void everyKeyHasARow() {
+    void everyKeyHasOneRow() {
         for (List<Key> group : KeyCatalogue.groups().values()) {
             for (Key key : group) {
-                assertTrue(PAGE.contains("\n| `" + key.name() + "` |"), key.name());
+                assertEquals(
+                        1,
+                        PAGE.lines()
+                                .filter(row -> row.startsWith("| `" + key.name() + "` |"))
+                                .count(),
+                        key.name());
             }
         }
     }
@@ -39,7 +45,7 @@ class KeyPageTest {
         int appendix = PAGE.indexOf("\n## Appendix: ignored keys\n");
         assertEquals(PAGE.indexOf("\n## "), PAGE.indexOf("\n## Common settings\n"));
         assertEquals(PAGE.lastIndexOf("\n## "), appendix);
-        assertTrue(PAGE.indexOf("| `dataDir` |") < PAGE.indexOf("\n## Basics\n"));
+        assertTrue(PAGE.indexOf("`dataDir`") < PAGE.indexOf("\n## Basics\n"));
         assertTrue(PAGE.lastIndexOf("| `tickTime` |") < appendix);
         assertTrue(PAGE.indexOf("| `flushDelay` |") > appendix);
     }
@@ -61,5 +67,11 @@ class KeyPageTest {
         assertRow("| `storage.rocks.force` | `forceSync` | `yes` | Whether \\| it waits. |");
         assertRow("| `storage.rocks.more` | | | Something else. |");
         assertTrue(PAGE.contains("\nThese plugins have no settings: auth world.\n"), PAGE);
+    }
+
+    @Test
+    void standardSettingAppearsOnlyInTheRowOfItsKey() {
+        assertTrue(PAGE.contains(" | `zookeeper.preAllocSize` | `storage.rocks.growth` |\n"), PAGE);
+        assertEquals(PAGE.indexOf("storage.rocks.growth"), PAGE.lastIndexOf("storage.rocks.growth"));
     }
 }

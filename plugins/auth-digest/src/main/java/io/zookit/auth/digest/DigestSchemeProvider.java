@@ -11,17 +11,8 @@ import java.util.List;
 
 /** Provides the {@code digest} scheme, which authenticates by user name and password. */
 public final class DigestSchemeProvider implements AuthSchemeProvider {
-    private static final Setting ALGORITHM = new Setting(
-            "algorithm",
-            "SHA1",
-            "The hash algorithm of the ids, by its Java name, such as SHA-256. Existing ids stop"
-                    + " matching if it is changed.",
-            List.of("DigestAuthenticationProvider.digestAlg"));
-    private static final Setting ENABLED = new Setting(
-            "enabled",
-            "true",
-            "Enables the scheme for authentication and in ACLs.",
-            List.of("DigestAuthenticationProvider.enabled"));
+    private static final Setting ALGORITHM = Setting.standard("algorithm", "DigestAuthenticationProvider.digestAlg");
+    private static final Setting ENABLED = Setting.standard("enabled", "DigestAuthenticationProvider.enabled");
 
     @Override
     public String id() {

@@ -11,12 +11,7 @@ import java.util.stream.Collectors;
 
 /** Provides the {@code ensemble} scheme, which checks the ensemble name that a client expects. */
 public final class EnsembleSchemeProvider implements AuthSchemeProvider {
-    private static final Setting NAMES = new Setting(
-            "names",
-            "",
-            "The names of this ensemble, separated by commas. A client that gives another name is"
-                    + " disconnected. If none is set, any name is accepted.",
-            List.of("ensembleAuthName"));
+    private static final Setting NAMES = Setting.standard("names", "ensembleAuthName");
 
     @Override
     public String id() {

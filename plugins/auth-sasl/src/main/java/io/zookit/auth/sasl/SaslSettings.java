@@ -24,53 +24,19 @@ record SaslSettings(
         boolean keepsFailed,
         String anyUser,
         boolean fipsMode) {
-    static final Setting FILE = new Setting(
-            "loginConfig",
-            "",
-            "The JAAS file with the users or this server's Kerberos login. The default is the JVM's"
-                    + " login configuration.",
-            List.of("java.security.auth.login.config"));
-    static final Setting SECTION =
-            new Setting("section", "Server", "The JAAS section for client logins.", List.of("sasl.serverconfig"));
-    private static final Setting SUPER_PASSWORD = new Setting(
-            "superPassword",
-            "",
-            "The password of the user super, who matches every sasl ACL entry.",
-            List.of("SASLAuthenticationProvider.superPassword"));
-    private static final Setting REMOVE_HOST = new Setting(
-            "removeHostFromPrincipal",
-            "false",
-            "Removes the host from Kerberos identities, so that zk/host@REALM becomes zk@REALM.",
-            List.of("kerberos.removeHostFromPrincipal"));
-    private static final Setting REMOVE_REALM = new Setting(
-            "removeRealmFromPrincipal",
-            "false",
-            "Removes the realm, so that alice@REALM becomes alice. A principal that no authToLocal"
-                    + " rule matches keeps its realm.",
-            List.of("kerberos.removeRealmFromPrincipal"));
-    private static final Setting RULES = new Setting(
-            "authToLocal",
-            "DEFAULT",
-            "The rules that map Kerberos principals to user names, in Hadoop's syntax. DEFAULT"
-                    + " matches the principals of the default realm.",
-            List.of("security.auth_to_local"));
-    private static final Setting REQUIRE_KERBEROS = new Setting(
-            "requireKerberosConfig",
-            "false",
-            "Fails startup if there is no default Kerberos realm.",
-            List.of("requireKerberosConfig"));
-    private static final Setting KEEPS_FAILED = new Setting(
-            "allowFailedClients",
-            "false",
-            "Keeps the connection of a client whose login has failed, without an identity.",
-            List.of("allowSaslFailedClients"));
-    private static final Setting ANY_USER = new Setting(
-            "anyUser", "", "An ACL id that matches every client that has logged in.", List.of("letAnySaslUserDoX"));
-    private static final Setting FIPS_MODE = new Setting(
-            "fipsMode",
-            "false",
-            "Refuses DIGEST-MD5, so that clients can log in only with Kerberos.",
-            List.of("fips-mode"));
+    static final Setting FILE = Setting.standard("loginConfig", "java.security.auth.login.config");
+    static final Setting SECTION = Setting.standard("section", "sasl.serverconfig");
+    private static final Setting SUPER_PASSWORD =
+            Setting.standard("superPassword", "SASLAuthenticationProvider.superPassword");
+    private static final Setting REMOVE_HOST =
+            Setting.standard("removeHostFromPrincipal", "kerberos.removeHostFromPrincipal");
+    private static final Setting REMOVE_REALM =
+            Setting.standard("removeRealmFromPrincipal", "kerberos.removeRealmFromPrincipal");
+    private static final Setting RULES = Setting.standard("authToLocal", "security.auth_to_local");
+    private static final Setting REQUIRE_KERBEROS = Setting.standard("requireKerberosConfig", "requireKerberosConfig");
+    private static final Setting KEEPS_FAILED = Setting.standard("allowFailedClients", "allowSaslFailedClients");
+    private static final Setting ANY_USER = Setting.standard("anyUser", "letAnySaslUserDoX");
+    private static final Setting FIPS_MODE = Setting.standard("fipsMode", "fips-mode");
 
     static final List<Setting> ALL = List.of(
             FILE,

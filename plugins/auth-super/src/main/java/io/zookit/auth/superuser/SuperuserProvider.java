@@ -23,27 +23,14 @@ public final class SuperuserProvider implements IdentityGrantProvider {
      */
     private static final int HASH_BYTES_MIN = 16;
 
-    private static final Setting SUPER_DIGEST = new Setting(
-            "superDigest",
-            null,
-            "The digest id, user:hash, of a superuser who bypasses all ACLs.",
-            List.of("DigestAuthenticationProvider.superDigest"));
+    private static final Setting SUPER_DIGEST =
+            Setting.standard("superDigest", "DigestAuthenticationProvider.superDigest");
 
-    private static final Setting SUPER_USER = new Setting(
-            "x509SuperUser",
-            null,
-            "The x509 identity of a superuser who bypasses all ACLs: a certificate subject in RFC"
-                    + " 2253 form, or an alternative name.",
-            List.of("X509AuthenticationProvider.superUser"));
+    private static final Setting SUPER_USER = Setting.standard("x509SuperUser", "X509AuthenticationProvider.superUser");
 
-    private static final Setting SASL_USER = new Setting(
-            "saslSuperUser", "", "The SASL identity of a superuser who bypasses all ACLs.", List.of("superUser"));
+    private static final Setting SASL_USER = Setting.standard("saslSuperUser", "superUser");
 
-    private static final Setting SASL_USERS = new Setting(
-            "saslSuperUsers",
-            "",
-            "Additional SASL superusers, as lines of the form superUser.name=identity.",
-            List.of("superUser.*"));
+    private static final Setting SASL_USERS = Setting.standard("saslSuperUsers", "superUser.*");
 
     @Override
     public String id() {

@@ -15,28 +15,12 @@ public final class CertificateSchemeProvider implements AuthSchemeProvider {
     private static final String PREFIX = "ssl.x509.";
     private static final String UNSET = "-1";
 
-    private static final Setting ID_TYPE = setting(
-            "clientCertIdType",
-            "SDN",
-            "The source of the identity: SDN for the subject, or SAN for an alternative name, with"
-                    + " the subject as the fallback.");
-    private static final Setting MATCH_TYPE = setting(
-            "clientCertIdSanMatchType",
-            UNSET,
-            "With SAN, the type of the alternative name as numbered in RFC 5280, from 0 to 8; 2 is a"
-                    + " DNS name and 6 a URI.");
-    private static final Setting MATCH_REGEX = setting(
-            "clientCertIdSanMatchRegex",
-            ".*",
-            "With SAN, a regular expression that must be found in exactly one name of that type.");
-    private static final Setting EXTRACT_REGEX = setting(
-            "clientCertIdSanExtractRegex",
-            ".*",
-            "With SAN, a regular expression that extracts the identity from that name.");
-    private static final Setting EXTRACT_GROUP = setting(
-            "clientCertIdSanExtractMatcherGroupIndex",
-            "0",
-            "With SAN, the capturing group that is the identity; 0 is the whole match.");
+    private static final Setting ID_TYPE = setting("clientCertIdType");
+    private static final Setting MATCH_TYPE =
+            setting("clientCertIdSanMatchType").withDefault(UNSET);
+    private static final Setting MATCH_REGEX = setting("clientCertIdSanMatchRegex");
+    private static final Setting EXTRACT_REGEX = setting("clientCertIdSanExtractRegex");
+    private static final Setting EXTRACT_GROUP = setting("clientCertIdSanExtractMatcherGroupIndex");
 
     @Override
     public String id() {
@@ -77,7 +61,7 @@ public final class CertificateSchemeProvider implements AuthSchemeProvider {
         }
     }
 
-    private static Setting setting(String name, String defaultValue, String description) {
-        return new Setting(name, defaultValue, description, List.of(PREFIX + name));
+    private static Setting setting(String name) {
+        return Setting.standard(name, PREFIX + name);
     }
 }

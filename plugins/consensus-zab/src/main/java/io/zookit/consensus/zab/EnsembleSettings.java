@@ -51,126 +51,48 @@ record EnsembleSettings(
     /** Large enough for a few transactions of the maximum size. */
     private static final long LINK_BYTES_MIN = 16 << 20;
 
-    static final Setting MEMBERS = new Setting(
-            "members",
-            null,
-            "The members, as lines of the form"
-                    + " server.N=host:quorumPort:electionPort[:role][;clientPort[;securePort]].",
-            List.of("server.N"));
-    private static final Setting GROUPS = new Setting(
-            "groups",
-            "",
-            "The groups of a hierarchical quorum, as lines of the form group.N=id:id.",
-            List.of("group.N"));
-    private static final Setting WEIGHTS = new Setting(
-            "weights",
-            "",
-            "The weights of servers in their groups, as lines of the form weight.N=number.",
-            List.of("weight.N"));
-    private static final Setting SERVER_ID = new Setting(
-            "serverId",
-            null,
-            "This server's id. The default is the content of the file myid in dataDir.",
-            List.of("config.serverId"));
-    private static final Setting TICK_TIME =
-            new Setting("tickTime", "3000", "The length of a tick in milliseconds; at least 1.", List.of("tickTime"));
-    private static final Setting INIT_LIMIT = new Setting(
-            "initLimit",
-            "10",
-            "The time in ticks that a follower may take to connect and synchronize.",
-            List.of("initLimit"));
-    private static final Setting SYNC_LIMIT = new Setting(
-            "syncLimit",
-            "5",
-            "The time in ticks that a member may take to respond before it is disconnected.",
-            List.of("syncLimit"));
+    static final Setting MEMBERS = Setting.standard("members", "server.N");
+    private static final Setting GROUPS = Setting.standard("groups", "group.N");
+    private static final Setting WEIGHTS = Setting.standard("weights", "weight.N");
+    private static final Setting SERVER_ID = Setting.standard("serverId", "config.serverId");
+    private static final Setting TICK_TIME = Setting.standard("tickTime", "tickTime");
+    // With server lines, both limits are required. The fallbacks apply if the members are set in another way.
+    private static final Setting INIT_LIMIT =
+            Setting.standard("initLimit", "initLimit").withDefault("10");
+    private static final Setting SYNC_LIMIT =
+            Setting.standard("syncLimit", "syncLimit").withDefault("5");
     private static final Setting HEARTBEAT_TIMEOUT = new Setting(
             "heartbeatTimeout",
             "700",
             "The time in milliseconds after which the followers replace a silent leader, or 0 to rely on syncLimit alone. The longest"
                     + " value among the voters applies. It should be well above the longest garbage collection pause and the round-trip time.");
-    private static final Setting OBSERVER_MASTER_PORT = new Setting(
-            "observerMasterPort",
-            "0",
-            "The port on which followers serve observers, or 0 for observers to connect to the leader.",
-            List.of("observerMasterPort"));
-    private static final Setting SNAPSHOT_SYNCS = new Setting(
-            "maxConcurrentSnapSyncs",
-            "10",
-            "An observer that needs a snapshot waits while this many learners are receiving one. Voters never wait.",
-            List.of("leader.maxConcurrentSnapSyncs"));
-    private static final Setting DIFF_SYNCS = new Setting(
-            "maxConcurrentDiffSyncs",
-            "100",
-            "An observer that needs only transactions waits while this many learners are receiving them.",
-            List.of("leader.maxConcurrentDiffSyncs"));
-    private static final Setting OBSERVER_ELECTION_DELAY = new Setting(
-            "observerElectionDelay",
-            "0",
-            "The maximum random delay before a disconnected observer looks for a leader, in milliseconds.",
-            List.of("observer.election.DelayMs"));
-    private static final Setting OBSERVER_RECONNECT_DELAY = new Setting(
-            "observerReconnectDelay",
-            "0",
-            "The maximum random delay before an observer connects to the leader or an observer master, in milliseconds.",
-            List.of("observer.reconnectDelayMs"));
-    private static final Setting CONNECT_TIMEOUT = new Setting(
-            "cnxTimeout",
-            "5000",
-            "The timeout for connecting to another member, in milliseconds.",
-            List.of("cnxTimeout"));
-    private static final Setting NOTIFICATION_MIN = new Setting(
-            "minNotificationInterval",
-            "200",
-            "The initial interval at which a vote is resent, in milliseconds.",
-            List.of("fastleader.minNotificationInterval"));
-    private static final Setting NOTIFICATION_MAX = new Setting(
-            "maxNotificationInterval",
-            "60000",
-            "The maximum interval at which a vote is resent, in milliseconds.",
-            List.of("fastleader.maxNotificationInterval"));
-    private static final Setting BIND_TRIES = new Setting(
-            "electionPortBindRetry",
-            "3",
-            "The number of attempts to bind the election and quorum ports; 0 retries forever.",
-            List.of("electionPortBindRetry"));
-    private static final Setting ALL_ADDRESSES = new Setting(
-            "quorumListenOnAllIPs",
-            "false",
-            "Binds the election and quorum ports to all addresses.",
-            List.of("quorumListenOnAllIPs"));
-    private static final Setting PEER_TYPE = new Setting(
-            "peerType", "", "The role of this server. Its server line takes precedence.", List.of("peerType"));
+    private static final Setting OBSERVER_MASTER_PORT = Setting.standard("observerMasterPort", "observerMasterPort");
+    private static final Setting SNAPSHOT_SYNCS =
+            Setting.standard("maxConcurrentSnapSyncs", "leader.maxConcurrentSnapSyncs");
+    private static final Setting DIFF_SYNCS =
+            Setting.standard("maxConcurrentDiffSyncs", "leader.maxConcurrentDiffSyncs");
+    private static final Setting OBSERVER_ELECTION_DELAY =
+            Setting.standard("observerElectionDelay", "observer.election.DelayMs");
+    private static final Setting OBSERVER_RECONNECT_DELAY =
+            Setting.standard("observerReconnectDelay", "observer.reconnectDelayMs");
+    private static final Setting CONNECT_TIMEOUT = Setting.standard("cnxTimeout", "cnxTimeout");
+    private static final Setting NOTIFICATION_MIN =
+            Setting.standard("minNotificationInterval", "fastleader.minNotificationInterval");
+    private static final Setting NOTIFICATION_MAX =
+            Setting.standard("maxNotificationInterval", "fastleader.maxNotificationInterval");
+    private static final Setting BIND_TRIES = Setting.standard("electionPortBindRetry", "electionPortBindRetry");
+    private static final Setting ALL_ADDRESSES = Setting.standard("quorumListenOnAllIPs", "quorumListenOnAllIPs");
+    // Only an explicit value is compared with the server line.
+    private static final Setting PEER_TYPE =
+            Setting.standard("peerType", "peerType").withDefault("");
 
-    private static final Setting RECONFIG = new Setting(
-            "reconfigEnabled",
-            "false",
-            "Lets clients reconfigure the ensemble, and adopts newer configurations from other members.",
-            List.of("reconfigEnabled"));
-    private static final Setting STANDALONE = new Setting(
-            "standaloneEnabled",
-            "true",
-            "Treats a single server as standalone, so that a reconfiguration must leave at least two voters.",
-            List.of("standaloneEnabled"));
+    private static final Setting RECONFIG = Setting.standard("reconfigEnabled", "reconfigEnabled");
+    private static final Setting STANDALONE = Setting.standard("standaloneEnabled", "standaloneEnabled");
 
-    private static final Setting AUTOCREATE = new Setting(
-            "autocreate",
-            "true",
-            "Lets a member without data vote as long as no other member has data. With false, it"
-                    + " votes only if dataDir contains the file initialize.",
-            List.of("db.autocreate"));
+    private static final Setting AUTOCREATE = Setting.standard("autocreate", "db.autocreate");
 
-    private static final Setting DYNAMIC_FILE = new Setting(
-            "dynamicConfigFile",
-            "",
-            "The file with the server, group and weight lines. Its hexadecimal suffix is the"
-                    + " configuration version.",
-            List.of("dynamicConfigFile"));
-    private static final Setting CONFIG_FILE = new Setting(
-            "configFile",
-            "",
-            "The static configuration file, which a reconfiguration updates. The server sets it at startup.",
-            List.of("config.file"));
+    private static final Setting DYNAMIC_FILE = Setting.standard("dynamicConfigFile", "dynamicConfigFile");
+    private static final Setting CONFIG_FILE = Setting.standard("configFile", "config.file");
 
     static List<Setting> all() {
         return List.of(

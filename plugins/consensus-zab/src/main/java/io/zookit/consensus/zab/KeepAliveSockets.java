@@ -7,18 +7,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.List;
 
 /**
  * Enables TCP keepalive on outgoing connections. If all ensemble members enable it, keepalive covers every connection
  * between them.
  */
 record KeepAliveSockets(PeerSockets sockets) implements PeerSockets {
-    static final Setting SETTING = new Setting(
-            "tcpKeepAlive",
-            "false",
-            "Enables TCP keepalive on the connections that this server opens to other members.",
-            List.of("tcpKeepAlive"));
+    static final Setting SETTING = Setting.standard("tcpKeepAlive", "tcpKeepAlive");
 
     /** Returns the sockets, with keepalive if the settings enable it. */
     static PeerSockets of(PeerSockets sockets, Settings settings) {

@@ -28,23 +28,11 @@ record PeerAuthSettings(
         Optional<SaslSettings> sasl) {
     private static final String FIRST_BYTE = "ssl.handshakeDetectionTimeoutMillis";
 
-    private static final Setting TLS =
-            new Setting("sslQuorum", "false", "Uses TLS on the election and quorum ports.", List.of("sslQuorum"));
-    private static final Setting BOTH = new Setting(
-            "portUnification",
-            "false",
-            "Accepts both TLS and plaintext on the election and quorum ports, for a rolling migration.",
-            List.of("portUnification"));
-    private static final Setting RELOAD = new Setting(
-            "sslQuorumReloadCertFiles",
-            "true",
-            "Reloads changed key stores and trust stores without a restart.",
-            List.of("sslQuorumReloadCertFiles"));
-    private static final Setting SILENCE = new Setting(
-            FIRST_BYTE,
-            "5000",
-            "The time to wait for the first bytes of an incoming connection, in milliseconds.",
-            List.of(PeerTls.PREFIX + "handshakeDetectionTimeoutMillis"));
+    private static final Setting TLS = Setting.standard("sslQuorum", "sslQuorum");
+    private static final Setting BOTH = Setting.standard("portUnification", "portUnification");
+    private static final Setting RELOAD = Setting.standard("sslQuorumReloadCertFiles", "sslQuorumReloadCertFiles");
+    private static final Setting SILENCE =
+            Setting.standard(FIRST_BYTE, PeerTls.PREFIX + "handshakeDetectionTimeoutMillis");
 
     static List<Setting> all() {
         return Stream.of(List.of(TLS, BOTH, RELOAD, SILENCE), PeerTls.settings(), SaslSettings.all())

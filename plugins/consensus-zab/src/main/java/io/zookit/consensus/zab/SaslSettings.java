@@ -28,56 +28,18 @@ record SaslSettings(
         boolean canonicalHosts,
         long leastPauseMillis,
         boolean fipsMode) {
-    private static final Setting ENABLED = new Setting(
-            "saslEnabled",
-            "false",
-            "Enables SASL between members, as saslLearner and saslServer specify.",
-            List.of("quorum.auth.enableSasl"));
-    private static final Setting PROVES = new Setting(
-            "saslLearner",
-            "false",
-            "Authenticates this server on outgoing connections.",
-            List.of("quorum.auth.learnerRequireSasl"));
-    private static final Setting DEMANDS = new Setting(
-            "saslServer",
-            "false",
-            "Refuses incoming connections that do not authenticate.",
-            List.of("quorum.auth.serverRequireSasl"));
-    static final Setting FILE = new Setting(
-            "loginConfig",
-            "",
-            "The JAAS file with the logins of members. The default is the JVM's login configuration.",
-            List.of("java.security.auth.login.config"));
-    private static final Setting LEARNER = new Setting(
-            "saslLearnerSection",
-            "QuorumLearner",
-            "The JAAS section for outgoing connections.",
-            List.of("quorum.auth.learner.saslLoginContext"));
-    private static final Setting SERVER = new Setting(
-            "saslServerSection",
-            "QuorumServer",
-            "The JAAS section for incoming connections.",
-            List.of("quorum.auth.server.saslLoginContext"));
-    private static final Setting PRINCIPAL = new Setting(
-            "saslPrincipal",
-            "zkquorum/localhost",
-            "The Kerberos principal of the other members. _HOST is replaced by the host in the server line.",
-            List.of("quorum.auth.kerberos.servicePrincipal"));
-    private static final Setting CANONICAL_HOSTS = new Setting(
-            "saslCanonicalHosts",
-            "false",
-            "Uses the canonical DNS names of the members' hosts in their Kerberos principals.",
-            List.of("kerberos.canonicalizeHostNames"));
-    private static final Setting PAUSE = new Setting(
-            "minReLoginTimeMs",
-            "60000",
-            "The minimum interval between Kerberos logins, in milliseconds.",
-            List.of("kerberos.minReLoginTimeMs"));
-    static final Setting FIPS_MODE = new Setting(
-            "fipsMode",
-            "false",
-            "Refuses DIGEST-MD5, so that servers can authenticate only with Kerberos.",
-            List.of("fips-mode"));
+    private static final Setting ENABLED = Setting.standard("saslEnabled", "quorum.auth.enableSasl");
+    private static final Setting PROVES = Setting.standard("saslLearner", "quorum.auth.learnerRequireSasl");
+    private static final Setting DEMANDS = Setting.standard("saslServer", "quorum.auth.serverRequireSasl");
+    static final Setting FILE = Setting.standard("loginConfig", "java.security.auth.login.config");
+    private static final Setting LEARNER =
+            Setting.standard("saslLearnerSection", "quorum.auth.learner.saslLoginContext");
+    private static final Setting SERVER = Setting.standard("saslServerSection", "quorum.auth.server.saslLoginContext");
+    private static final Setting PRINCIPAL = Setting.standard("saslPrincipal", "quorum.auth.kerberos.servicePrincipal");
+    private static final Setting CANONICAL_HOSTS =
+            Setting.standard("saslCanonicalHosts", "kerberos.canonicalizeHostNames");
+    private static final Setting PAUSE = Setting.standard("minReLoginTimeMs", "kerberos.minReLoginTimeMs");
+    static final Setting FIPS_MODE = Setting.standard("fipsMode", "fips-mode");
 
     static List<Setting> all() {
         return List.of(ENABLED, PROVES, DEMANDS, FILE, LEARNER, SERVER, PRINCIPAL, CANONICAL_HOSTS, PAUSE, FIPS_MODE);

@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
@@ -31,7 +32,7 @@ final class ServerSurroundings implements PluginContext, Settings {
 
     ServerSurroundings(Path directory, List<Setting> declared, Map<String, String> given) {
         this.directory = directory;
-        this.declared = List.copyOf(declared);
+        this.declared = DeclaredSettings.resolve(declared);
         this.given = Map.copyOf(given);
     }
 

@@ -24,31 +24,14 @@ public final class PrometheusProvider implements MetricsExporterProvider {
 
     private static final TlsSettings TLS = new TlsSettings(
             "metricsProvider.ssl.",
-            new Setting(
-                    "ssl.needClientAuth",
-                    "true",
-                    "Requires a client certificate for HTTPS.",
-                    List.of("metricsProvider.ssl.need.client.auth")),
-            new Setting(
-                    "ssl.wantClientAuth",
-                    "true",
-                    "Requests an optional client certificate for HTTPS.",
-                    List.of("metricsProvider.ssl.want.client.auth")));
+            Setting.standard("ssl.needClientAuth", "metricsProvider.ssl.need.client.auth"),
+            Setting.standard("ssl.wantClientAuth", "metricsProvider.ssl.want.client.auth"));
 
     private static final List<Setting> OWN = List.of(
-            new Setting("host", "0.0.0.0", "The listen address.", List.of("metricsProvider.httpHost")),
-            new Setting(
-                    "port",
-                    null,
-                    "The HTTP port; 0 selects a free port, and -1 disables it. The default is 7000, or"
-                            + " disabled if securePort is set.",
-                    List.of("metricsProvider.httpPort")),
-            new Setting(
-                    "securePort",
-                    null,
-                    "The HTTPS port. If it equals the HTTP port, that port accepts both protocols.",
-                    List.of("metricsProvider.httpsPort")),
-            new Setting("jvm", "true", "Includes JVM and process metrics.", List.of("metricsProvider.exportJvmInfo")),
+            Setting.standard("host", "metricsProvider.httpHost"),
+            Setting.standard("port", "metricsProvider.httpPort"),
+            Setting.standard("securePort", "metricsProvider.httpsPort"),
+            Setting.standard("jvm", "metricsProvider.exportJvmInfo"),
             new Setting(
                     "names",
                     "3.9",

@@ -18,11 +18,7 @@ public final class KeeperProvider implements ProtocolExtensionProvider {
     private static final Setting ENABLED = new Setting(
             "enabled", "true", "Whether to announce and serve ClickHouse Keeper's protocol extensions.", List.of());
 
-    private static final Setting TTL = new Setting(
-            "announceTtl",
-            "false",
-            "Whether to announce the feature flag CREATE_TTL, which needs TTL znodes to be enabled.",
-            List.of("extendedTypesEnabled"));
+    private static final Setting TTL = Setting.standard("announceTtl", "extendedTypesEnabled");
 
     private static final String FLAGS_PATH = "/keeper/feature_flags";
 

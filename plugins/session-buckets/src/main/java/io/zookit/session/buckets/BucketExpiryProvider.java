@@ -8,12 +8,7 @@ import java.util.List;
 
 /** Provides {@link BucketExpiry} under the id {@code buckets}. */
 public final class BucketExpiryProvider implements SessionExpiryProvider {
-    private static final Setting INTERVAL = new Setting(
-            "interval",
-            "3000",
-            "The width of an expiry bucket in milliseconds; at least 1. A session expires at most"
-                    + " this long after its timeout.",
-            List.of("tickTime"));
+    private static final Setting INTERVAL = Setting.standard("interval", "tickTime");
 
     /** Creates the provider. Called by the service loader. */
     public BucketExpiryProvider() {}

@@ -12,32 +12,12 @@ import java.util.Locale;
 
 /** Provides the {@code files} storage plugin. */
 public final class FilesStorageProvider implements DiskStorageProvider {
-    private static final Setting GROWTH_KILOBYTES = new Setting(
-            "preAllocSize",
-            "65536",
-            "The preallocation step of a log file in kilobytes, from 4 to 1048576.",
-            List.of("preAllocSize"));
-    private static final Setting FILE_KILOBYTES = new Setting(
-            "txnLogSizeLimitInKb",
-            "0",
-            "The size in kilobytes above which a new log file is started; 0 starts one only with each snapshot.",
-            List.of("txnLogSizeLimitInKb"));
-    private static final Setting FORCE_SYNC = new Setting(
-            "forceSync",
-            "yes",
-            "Syncs each write to disk before it is acknowledged. With no, a power failure can lose"
-                    + " acknowledged writes.",
-            List.of("forceSync"));
-    private static final Setting SYNC_WARNING_MILLIS = new Setting(
-            "fsyncWarningThresholdMillis",
-            "1000",
-            "A log sync that takes longer than this many milliseconds is logged as a warning.",
-            List.of("fsync.warningthresholdms"));
-    private static final Setting COMPRESSION = new Setting(
-            "snapshotCompression",
-            "none",
-            "The compression of new snapshots: none, gz or snappy. All three are always readable.",
-            List.of("snapshot.compression.method"));
+    private static final Setting GROWTH_KILOBYTES = Setting.standard("preAllocSize", "preAllocSize");
+    private static final Setting FILE_KILOBYTES = Setting.standard("txnLogSizeLimitInKb", "txnLogSizeLimitInKb");
+    private static final Setting FORCE_SYNC = Setting.standard("forceSync", "forceSync");
+    private static final Setting SYNC_WARNING_MILLIS =
+            Setting.standard("fsyncWarningThresholdMillis", "fsync.warningthresholdms");
+    private static final Setting COMPRESSION = Setting.standard("snapshotCompression", "snapshot.compression.method");
 
     private static final int GROWTH_KILOBYTES_MIN = 4;
     private static final int GROWTH_KILOBYTES_MAX = 1024 * 1024;

@@ -11,28 +11,15 @@ import java.util.List;
 
 /** Provides the {@code mapdb} storage plugin. */
 public final class MapdbStorageProvider implements DiskStorageProvider {
-    private static final Setting SEGMENT_KILOBYTES = new Setting(
-            "preAllocSize",
-            "65536",
-            "The preallocated size of a log file in kilobytes, from 4 to 1048576. It is reduced when"
-                    + " disk space is low.",
-            List.of("preAllocSize"));
-    private static final Setting FORCE_SYNC = new Setting(
-            "forceSync",
-            "yes",
-            "Syncs each write to disk before it is acknowledged. With no, a power failure can lose"
-                    + " acknowledged writes.",
-            List.of("forceSync"));
+    private static final Setting SEGMENT_KILOBYTES = Setting.standard("preAllocSize", "preAllocSize");
+    private static final Setting FORCE_SYNC = Setting.standard("forceSync", "forceSync");
     private static final Setting DIRECT_WRITES = new Setting(
             "directWrites",
             "yes",
             "Writes the log with direct I/O, bypassing the page cache, if the file system supports it.",
             List.of());
-    private static final Setting SYNC_WARNING_MILLIS = new Setting(
-            "fsyncWarningThresholdMillis",
-            "1000",
-            "A log sync that takes longer than this many milliseconds is logged as a warning.",
-            List.of("fsync.warningthresholdms"));
+    private static final Setting SYNC_WARNING_MILLIS =
+            Setting.standard("fsyncWarningThresholdMillis", "fsync.warningthresholdms");
 
     private static final int SEGMENT_KILOBYTES_MIN = 4;
     private static final int SEGMENT_KILOBYTES_MAX = 1024 * 1024;

@@ -55,11 +55,7 @@ record NettySettings(
                     "auto",
                     "Whether to use epoll: auto uses it if it is available, on requires it, and off uses the"
                             + " JDK's selector."),
-            new Setting(
-                    "tcpKeepAlive",
-                    "false",
-                    "Enables TCP keepalive on client connections.",
-                    List.of("clientTcpKeepAlive")),
+            Setting.standard("tcpKeepAlive", "clientTcpKeepAlive"),
             new Setting(
                     "writeHighBytes",
                     "262144",
@@ -73,33 +69,11 @@ record NettySettings(
                     "0",
                     "The total size of partially received requests above which only a few are read at a"
                             + " time; 0 means a quarter of the heap."),
-            new Setting(
-                    "closeTimeoutMillis",
-                    "5000",
-                    "The time that a closing connection waits for its client to read the remaining bytes, in"
-                            + " milliseconds.",
-                    List.of("nio.shutdownTimeout")),
-            new Setting(
-                    "portUnification",
-                    "false",
-                    "Accepts both TLS and plaintext connections on the client port.",
-                    List.of("client.portUnification")),
-            new Setting(
-                    "certReload",
-                    "true",
-                    "Reloads changed key stores and trust stores without a restart.",
-                    List.of("client.certReload")),
-            new Setting(
-                    "outstandingHandshakeLimit",
-                    "0",
-                    "The maximum number of concurrent TLS handshakes, above which new connections are closed; 0 means no limit.",
-                    List.of("netty.server.outstandingHandshake.limit")),
-            new Setting(
-                    FIRST_BYTE,
-                    "5000",
-                    "The time to wait for a client's first bytes on a TLS port, in milliseconds. On a"
-                            + " unified port, the client is then treated as plaintext.",
-                    List.of(FIRST_BYTE)));
+            Setting.standard("closeTimeoutMillis", "nio.shutdownTimeout"),
+            Setting.standard("portUnification", "client.portUnification"),
+            Setting.standard("certReload", "client.certReload"),
+            Setting.standard("outstandingHandshakeLimit", "netty.server.outstandingHandshake.limit"),
+            Setting.standard(FIRST_BYTE, FIRST_BYTE));
 
     static final List<Setting> DECLARED =
             Stream.of(OWN, ServerTls.settings("ssl.")).flatMap(List::stream).toList();

@@ -14,17 +14,8 @@ import java.util.List;
  */
 record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis, long partialRequestBytes) {
     static final List<Setting> DECLARED = List.of(
-            new Setting(
-                    "tcpKeepAlive",
-                    "false",
-                    "Enables TCP keepalive on client connections.",
-                    List.of("clientTcpKeepAlive")),
-            new Setting(
-                    "closeTimeoutMillis",
-                    "5000",
-                    "The time that a closing connection waits for its client to read the remaining bytes, in"
-                            + " milliseconds.",
-                    List.of("nio.shutdownTimeout")),
+            Setting.standard("tcpKeepAlive", "clientTcpKeepAlive"),
+            Setting.standard("closeTimeoutMillis", "nio.shutdownTimeout"),
             new Setting(
                     "partialRequestBytes",
                     "0",

@@ -1,0 +1,48 @@
+package io.zookit.kernel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.zookit.config.KeyCatalogue;
+import io.zookit.spi.Setting;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DeclaredSettingsTest {
+    private static Setting resolve(Setting setting) {
+        return DeclaredSettings.resolve(List.of(setting)).get(0);
+    }
+
+    @Test
+    void standardSettingInheritsDefaultAndDescription() {
+        String description = KeyCatalogue.find("forceSync").orElseThrow().meaning();
+        assertEquals(
+                new Setting("sync", "yes", description, List.of("forceSync")),
+                resolve(Setting.standard("sync", "forceSync")));
+        assertEquals(
+                "no",
+                resolve(Setting.standard("sync", "forceSync").withDefault("no")).defaultValue());
+    }
+
+    @Test
+    void patternsAndKeysWithoutDefaultGiveNoDefault() {
+        assertNull(resolve(Setting.standard("weights", "weight.N")).defaultValue());
+        assertNull(resolve(Setting.standard("user", "superUser")).defaultValue());
+    }
+
+    @Test
+    void aliasAloneInheritsNothing() {
+        Setting own = new Setting("sync", null, "Syncs.", List.of("forceSync"));
+        assertEquals(own, resolve(own));
+    }
+
+    @Test
+    void unknownKeyIsRejectedWithASuggestion() {
+        assertEquals(
+                "the setting sync refers to the unknown standard key forceSink. Did you mean forceSync?",
+                assertThrows(IllegalArgumentException.class, () -> resolve(Setting.standard("sync", "forceSink")))
+                        .getMessage());
+        assertThrows(IllegalArgumentException.class, () -> resolve(Setting.standard("port", "metricsProvider.port")));
+    }
+}
