@@ -130,18 +130,7 @@ public final class SubtreeFormat {
     }
 
     private static void escape(String text, StringBuilder line) {
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            int type = Character.getType(character);
-            if (character == '\\'
-                    || type == Character.CONTROL
-                    || type == Character.LINE_SEPARATOR
-                    || type == Character.PARAGRAPH_SEPARATOR) {
-                line.append("\\u").append(HexFormat.of().toHexDigits(character));
-            } else {
-                line.append(character);
-            }
-        }
+        line.append(Escapes.matching(text, character -> character == '\\' || Escapes.isControl(character)));
     }
 
     private static String unescape(String field) {

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import io.zookit.model.Escapes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -75,15 +76,7 @@ final class TextFile {
      * Replaces non-ASCII characters with Unicode escapes, so that those characters are not later decoded as ISO 8859-1.
      */
     private static String escaped(String text) {
-        StringBuilder escaped = new StringBuilder();
-        text.chars().forEach(c -> {
-            if (c < 0x80) {
-                escaped.append((char) c);
-            } else {
-                escaped.append(String.format("\\u%04x", c));
-            }
-        });
-        return escaped.toString();
+        return Escapes.matching(text, character -> character >= 0x80);
     }
 
     private static boolean begins(byte[] bytes, int... mark) {

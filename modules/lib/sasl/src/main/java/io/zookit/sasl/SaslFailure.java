@@ -1,14 +1,13 @@
 package io.zookit.sasl;
 
+import io.zookit.model.Escapes;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Condenses the nested exceptions of a SASL failure into one message that names the likely cause. */
 public final class SaslFailure {
     private static final int DEPTH_MAX = 16;
     private static final int MESSAGE_CHARS_MAX = 400;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private SaslFailure() {}
 
@@ -33,8 +32,7 @@ public final class SaslFailure {
 
     /** The runtime's messages quote parts of the peer's token, such as the realm, which must not forge or flood log lines. */
     private static String oneLine(String message) {
-        String kept = message.length() > MESSAGE_CHARS_MAX ? message.substring(0, MESSAGE_CHARS_MAX) + "..." : message;
-        return UNPRINTABLE.matcher(kept).replaceAll("?");
+        return Escapes.mask(message, MESSAGE_CHARS_MAX);
     }
 
     /** Recognizes known causes by the JDK's message text, the only indication available. Empty if none matches. */

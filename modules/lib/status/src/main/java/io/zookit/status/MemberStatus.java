@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.model.Escapes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,6 @@ public final class MemberStatus {
     private static final String ELECTION = "election.";
     private static final Pattern ELECTION_FORM =
             Pattern.compile("(-?[0-9]{1,18}),(?:running|([0-9]{1,18}),([0-9]{1,18}),(won|lost)),(.*)");
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     /** The fields with a single value. */
     public enum Field {
@@ -111,7 +111,7 @@ public final class MemberStatus {
 
     /** Replaces control characters, so that text from the network cannot forge lines or control a terminal. */
     static String printable(String text) {
-        return UNPRINTABLE.matcher(text).replaceAll("?");
+        return Escapes.mask(text, Integer.MAX_VALUE);
     }
 
     /** Returns the text form. */

@@ -1,11 +1,11 @@
 package io.zookit.tls;
 
+import io.zookit.model.Escapes;
 import java.net.SocketAddress;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +22,6 @@ public final class ConnectionFailures {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int REASONS_MAX = 8;
     private static final int REASON_CHARS_MAX = 2000;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private final LongSupplier clockNanos;
     private final Set<String> loggedReasons = new HashSet<>();
@@ -71,8 +70,7 @@ public final class ConnectionFailures {
 
     /** Makes text from a peer, such as a name in its certificate, safe for the log: one line of limited length. */
     static String oneLine(String text) {
-        String kept = text.length() > REASON_CHARS_MAX ? text.substring(0, REASON_CHARS_MAX) + "..." : text;
-        return UNPRINTABLE.matcher(kept).replaceAll("?");
+        return Escapes.mask(text, REASON_CHARS_MAX);
     }
 
     private synchronized boolean logRateLimited(String what, String text) {

@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Escapes;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.wire.LoggedTxn;
@@ -98,7 +99,7 @@ final class ApacheTxnText {
 
     private static String entry(Acl entry) {
         return entry.permissions() + ",s{'"
-                + PrintableText.of(entry.id().scheme() + ",'" + entry.id().id()) + "}";
+                + Escapes.controls(entry.id().scheme() + ",'" + entry.id().id()) + "}";
     }
 
     private static String text(byte @Nullable [] data) {

@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.backup.BackupReader;
 import io.zookit.backup.BackupSummary;
 import io.zookit.backup.DamagedBackupException;
+import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +24,7 @@ final class BackupText {
     /** Summarizes a backup in one line, without a line terminator. */
     static String of(BackupSummary summary) {
         Instant time = Instant.ofEpochMilli(summary.timeMillis()).truncatedTo(ChronoUnit.SECONDS);
-        return summary.top() + " of " + PrintableText.of(summary.source()) + " as of " + Zxid.text(summary.zxid())
+        return summary.top() + " of " + Escapes.controls(summary.source()) + " as of " + Zxid.text(summary.zxid())
                 + ", taken " + time + ": " + summary.znodes() + " znodes, " + summary.dataBytes() + " bytes of data";
     }
 

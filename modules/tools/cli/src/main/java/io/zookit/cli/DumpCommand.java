@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Escapes;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -78,7 +79,7 @@ final class DumpCommand extends DataCommand {
             while (reader.next() && reader.zxid() <= to) {
                 LoggedTxn logged = StoredState.decode(storage, reader.zxid(), reader.record());
                 if (concerns(logged.header(), logged.txn())) {
-                    out.println(PrintableText.of(text.line(logged)));
+                    out.println(Escapes.controls(text.line(logged)));
                 }
             }
         }
@@ -162,7 +163,7 @@ final class DumpCommand extends DataCommand {
                 data.duplicate().get(bytes);
                 line.append(' ').append(TxnText.hex(bytes));
             }
-            out.println(PrintableText.of(line.toString()));
+            out.println(Escapes.controls(line.toString()));
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.history.History;
 import io.zookit.history.Moment;
+import io.zookit.model.Escapes;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
@@ -41,7 +42,7 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
             return run(out);
         } catch (HistoryException failure) {
             throw new ToolException(
-                    PrintableText.of(String.valueOf(failure.getMessage())),
+                    Escapes.controls(String.valueOf(failure.getMessage())),
                     switch (failure.reason()) {
                         case INVALID -> Main.EXIT_INVALID;
                         case NOT_FOUND -> Main.EXIT_FINDINGS;

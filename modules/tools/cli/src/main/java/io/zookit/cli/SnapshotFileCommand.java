@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.model.Zxid;
 import io.zookit.tree.Znode;
+import io.zookit.wire.JsonWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -146,23 +147,9 @@ final class SnapshotFileCommand implements Callable<Integer> {
                 open[0]++;
             }
             String name = path.equals("/") ? path : path.substring(path.lastIndexOf('/') + 1);
-            out.print("{\"name\":\"" + escape(name) + "\",\"asize\":" + sum.ownBytes() + ",\"dsize\":" + sum.ownBytes()
-                    + ",\"dev\":0,\"ino\":" + inode[0]++ + "}");
+            out.print("{\"name\":" + JsonWriter.text(name, JsonWriter.Style.COMPACT) + ",\"asize\":" + sum.ownBytes()
+                    + ",\"dsize\":" + sum.ownBytes() + ",\"dev\":0,\"ino\":" + inode[0]++ + "}");
         });
         out.print("]".repeat(open[0] + 1));
-    }
-
-    private static String escape(String name) {
-        StringBuilder text = new StringBuilder(name.length());
-        name.chars().forEach(letter -> {
-            if (letter == '"' || letter == '\\') {
-                text.append('\\').append((char) letter);
-            } else if (letter < ' ') {
-                text.append(String.format("\\u%04x", letter));
-            } else {
-                text.append((char) letter);
-            }
-        });
-        return text.toString();
     }
 }

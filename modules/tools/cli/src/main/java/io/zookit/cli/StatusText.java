@@ -1,5 +1,6 @@
 package io.zookit.cli;
 
+import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.status.Election;
 import io.zookit.status.EnsembleStatus;
@@ -93,7 +94,7 @@ final class StatusText {
     }
 
     private static String cell(@Nullable Object value) {
-        return value == null ? "-" : PrintableText.of(value.toString());
+        return value == null ? "-" : Escapes.controls(value.toString());
     }
 
     private static String bytes(@Nullable Long bytes) {

@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.client.SecureSockets;
+import io.zookit.wire.JsonReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -151,7 +152,7 @@ final class TopCommand implements Callable<Integer> {
     private Map<?, ?> read(String answer) {
         Object value;
         try {
-            value = JsonText.read(answer);
+            value = JsonReader.read(answer);
         } catch (IllegalArgumentException noJson) {
             value = null;
         }

@@ -1,5 +1,6 @@
 package io.zookit.cli;
 
+import io.zookit.model.Escapes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,21 +29,8 @@ final class TopText {
             boolean whole = value.doubleValue() == value.longValue();
             text.append(String.format(Locale.ROOT, whole ? "%,14.0f" : "%,14.1f", value.doubleValue()))
                     .append("  ")
-                    .append(plain(String.valueOf(fields.get("name"))))
+                    .append(Escapes.unprintable(String.valueOf(fields.get("name"))))
                     .append('\n');
         }
-    }
-
-    /** Escapes control characters, because names come from clients and a terminal would interpret them. */
-    private static String plain(String name) {
-        StringBuilder plain = new StringBuilder();
-        name.chars().forEach(character -> {
-            if (Character.isISOControl(character) || Character.getType(character) == Character.FORMAT) {
-                plain.append(String.format("\\u%04x", character));
-            } else {
-                plain.append((char) character);
-            }
-        });
-        return plain.toString();
     }
 }

@@ -8,6 +8,7 @@ import io.zookit.backup.BackupReader;
 import io.zookit.model.Acl;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
+import io.zookit.wire.JsonReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,7 +87,7 @@ final class HistoryCommandsTest {
             assertFalse(text.matches("(?s).*[\\x00-\\x08\\x0b-\\x1f\\x9b\\x{202e}].*"), text);
             assertFalse(text.contains("\n1 change."), text);
         }
-        Map<?, ?> binary = (Map<?, ?>) JsonText.read(
+        Map<?, ?> binary = (Map<?, ?>) JsonReader.read(
                 run(0, "history", "/app", "--json").lines().toList().get(1));
         assertEquals(true, binary.get("binary"));
         assertTrue(((List<?>) binary.get("diff")).contains("+00 ff 1b"), binary::toString);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.JsonReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,7 +28,7 @@ class TopCommandTest {
     void jsonIsRead() {
         assertEquals(
                 Map.of("a", Arrays.asList(1.5, -20.0, true, null), "b \"\\\n\u00fc", Map.of("c", List.of())),
-                JsonText.read(" { \"a\" : [ 1.5, -2e1 ,true, null ], \"b \\\"\\\\\\n\\u00fc\":{\"c\":[]} } "));
+                JsonReader.read(" { \"a\" : [ 1.5, -2e1 ,true, null ], \"b \\\"\\\\\\n\\u00fc\":{\"c\":[]} } "));
     }
 
     @ParameterizedTest
@@ -47,12 +48,12 @@ class TopCommandTest {
                 "[1,]"
             })
     void invalidJsonIsRejected(String text) {
-        assertThrows(IllegalArgumentException.class, () -> JsonText.read(text));
+        assertThrows(IllegalArgumentException.class, () -> JsonReader.read(text));
     }
 
     @Test
     void deepNestingIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> JsonText.read("[".repeat(100_000)));
+        assertThrows(IllegalArgumentException.class, () -> JsonReader.read("[".repeat(100_000)));
     }
 
     /** With and without TLS in front, the port may want the other one. */
@@ -126,7 +127,7 @@ class TopCommandTest {
 
     @Test
     void eachListIsATable() {
-        Map<?, ?> answer = (Map<?, ?>) JsonText.read("""
+        Map<?, ?> answer = (Map<?, ?>) JsonReader.read("""
                 {"seconds": 61, "paths_by_watches": [{"name": "/a", "value": 1200}, {"name": "/\\u001b[2J", "value": 0.3}],
                  "users_by_watches": [], "command": "top", "error": null}""");
         assertEquals("""

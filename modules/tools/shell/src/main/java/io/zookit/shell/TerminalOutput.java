@@ -1,5 +1,6 @@
 package io.zookit.shell;
 
+import io.zookit.model.Escapes;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -7,7 +8,9 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.stream.Collectors;
 
 /**
  * Replaces control characters with visible escapes in everything that commands print to a terminal. Data and ACL ids come from other clients, and
@@ -28,23 +31,17 @@ final class TerminalOutput extends OutputStream {
 
     /** Escapes as JSON does, so JSON output stays valid. Tabs and line ends are kept. */
     static String escape(CharSequence text) {
-        StringBuilder escaped = new StringBuilder(text.length());
-        for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            boolean layout = next == '\n'
-                    || next == '\t'
-                    || (next == '\r' && i + 1 < text.length() && text.charAt(i + 1) == '\n');
-            if (!layout && (Character.isISOControl(next) || reordersText(next))) {
-                escaped.append("\\u").append(HEX.toHexDigits(next));
-            } else {
-                escaped.append(next);
-            }
-        }
-        return escaped.toString();
+        return Arrays.stream(text.toString().split("\r\n", -1))
+                .map(line -> Escapes.matching(line, TerminalOutput::needsEscape))
+                .collect(Collectors.joining("\r\n"));
+    }
+
+    private static boolean needsEscape(int character) {
+        return character != '\n' && character != '\t' && (Character.isISOControl(character) || reordersText(character));
     }
 
     /** The embeddings, overrides and isolates of the Unicode bidirectional algorithm. */
-    private static boolean reordersText(char character) {
+    private static boolean reordersText(int character) {
         return (character >= 0x202a && character <= 0x202e) || (character >= 0x2066 && character <= 0x2069);
     }
 

@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.model.Escapes;
 import io.zookit.model.SyncErrors;
 import io.zookit.wire.PropertiesText;
 import io.zookit.zab.Membership;
@@ -118,16 +119,7 @@ final class MembershipFiles {
     }
 
     private static String escaped(String path) {
-        StringBuilder escaped = new StringBuilder();
-        for (int i = 0; i < path.length(); i++) {
-            char c = path.charAt(i);
-            if (c < ' ' || c > '~') {
-                escaped.append(String.format("\\u%04x", (int) c));
-            } else {
-                escaped.append(c == '\\' ? "\\\\" : String.valueOf(c));
-            }
-        }
-        return escaped.toString();
+        return Escapes.matching(path.replace("\\", "\\\\"), character -> character < ' ' || character > '~');
     }
 
     /** Replaces a file atomically: writes and syncs a temporary file, renames it, and syncs the directory. */

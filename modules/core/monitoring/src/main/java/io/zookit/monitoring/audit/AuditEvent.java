@@ -1,6 +1,6 @@
 package io.zookit.monitoring.audit;
 
-import io.zookit.monitoring.words.PlainText;
+import io.zookit.model.Escapes;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ final class AuditEvent {
 
     AuditEvent with(String name, @Nullable String value) {
         if (value != null) {
-            line.append(name).append('=').append(PlainText.of(value)).append('\t');
+            line.append(name).append('=').append(Escapes.unprintable(value)).append('\t');
         }
         return this;
     }

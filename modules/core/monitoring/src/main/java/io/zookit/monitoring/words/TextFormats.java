@@ -1,5 +1,6 @@
 package io.zookit.monitoring.words;
 
+import io.zookit.model.Escapes;
 import io.zookit.model.ZnodePath;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,7 +31,7 @@ final class TextFormats {
      * written as Java Unicode escapes and cannot forge other lines.
      */
     static String path(String watched) {
-        return ZnodePath.problem(watched) == null ? watched : PlainText.of(watched);
+        return ZnodePath.problem(watched) == null ? watched : Escapes.unprintable(watched);
     }
 
     /** Formats a number with one to four decimal places. */

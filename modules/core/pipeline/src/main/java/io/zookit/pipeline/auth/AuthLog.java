@@ -1,6 +1,6 @@
 package io.zookit.pipeline.auth;
 
-import io.zookit.monitoring.words.PlainText;
+import io.zookit.model.Escapes;
 import io.zookit.spi.ServerClock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,7 +68,8 @@ public final class AuthLog {
         log(
                 subject,
                 DENIALS_A_MINUTE,
-                PlainText.of(line.length() > DENIAL_LENGTH_MAX ? line.substring(0, DENIAL_LENGTH_MAX) + "..." : line));
+                Escapes.unprintable(
+                        line.length() > DENIAL_LENGTH_MAX ? line.substring(0, DENIAL_LENGTH_MAX) + "..." : line));
     }
 
     private void log(String kind, int linesAMinute, String line) {

@@ -1,9 +1,9 @@
 package io.zookit.pipeline.limits;
 
+import io.zookit.model.Escapes;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.usage.HeavyHitters;
 import io.zookit.monitoring.usage.HeavyHitters.Hit;
-import io.zookit.monitoring.words.PlainText;
 import io.zookit.operation.Limit;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +67,7 @@ public final class RateReport {
         List<Hit<Above>> hits = above.hits();
         for (Hit<Above> hit : hits.subList(0, Math.min(LINES_MAX, hits.size()))) {
             Above what = hit.key();
-            log.accept(PlainText.of(what.name()) + ": " + hit.sum() + " requests in a minute exceeded "
+            log.accept(Escapes.unprintable(what.name()) + ": " + hit.sum() + " requests in a minute exceeded "
                     + what.rule().perSecond()
                     + " per second (key " + what.rule().key() + ") and were "
                     + (what.refused() ? "refused" : "executed, because limits.enforceRates is off"));

@@ -1,4 +1,4 @@
-package io.zookit.cli;
+package io.zookit.wire;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON parser. Objects become maps in document order, arrays become lists, and numbers become {@link Double}. */
-final class JsonText {
+public final class JsonReader {
     private static final int DEPTH_MAX = 100;
     private static final int HEXADECIMAL = 16;
     private static final int UNICODE_DIGITS = 4;
@@ -15,7 +15,7 @@ final class JsonText {
     private final String text;
     private int at;
 
-    private JsonText(String text) {
+    private JsonReader(String text) {
         this.text = text;
     }
 
@@ -24,12 +24,12 @@ final class JsonText {
      *
      * @throws IllegalArgumentException if it is not valid JSON
      */
-    static @Nullable Object read(String text) {
-        JsonText json = new JsonText(text);
+    public static @Nullable Object read(String text) {
+        JsonReader json = new JsonReader(text);
         Object value = json.value(0);
         json.skipBlanks();
         if (json.at < text.length()) {
-            throw json.wrong();
+            throw json.syntaxError();
         }
         return value;
     }
@@ -37,13 +37,13 @@ final class JsonText {
     private @Nullable Object value(int depth) {
         skipBlanks();
         if (depth > DEPTH_MAX || at >= text.length()) {
-            throw wrong();
+            throw syntaxError();
         }
         return switch (text.charAt(at)) {
             case '{' -> object(depth);
             case '[' -> array(depth);
             case '"' -> string();
-            default -> word();
+            default -> literal();
         };
     }
 
@@ -53,7 +53,7 @@ final class JsonText {
         while (!ends('}', members.isEmpty())) {
             skipBlanks();
             if (at >= text.length() || text.charAt(at) != '"') {
-                throw wrong();
+                throw syntaxError();
             }
             String name = string();
             skipBlanks();
@@ -87,7 +87,7 @@ final class JsonText {
 
     private void expect(char character) {
         if (at >= text.length() || text.charAt(at) != character) {
-            throw wrong();
+            throw syntaxError();
         }
         at++;
     }
@@ -105,7 +105,7 @@ final class JsonText {
 
     private char escaped() {
         if (at >= text.length()) {
-            throw wrong();
+            throw syntaxError();
         }
         char character = text.charAt(at++);
         return switch (character) {
@@ -116,21 +116,21 @@ final class JsonText {
             case 'r' -> '\r';
             case 't' -> '\t';
             case 'u' -> unicode();
-            default -> throw wrong();
+            default -> throw syntaxError();
         };
     }
 
     private char unicode() {
         int end = at + UNICODE_DIGITS;
         if (end > text.length() || !text.substring(at, end).matches("[0-9a-fA-F]+")) {
-            throw wrong();
+            throw syntaxError();
         }
         char character = (char) Integer.parseInt(text.substring(at, end), HEXADECIMAL);
         at = end;
         return character;
     }
 
-    private @Nullable Object word() {
+    private @Nullable Object literal() {
         int begin = at;
         while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
             at++;
@@ -146,7 +146,7 @@ final class JsonText {
 
     private Double number(String word) {
         if (!word.matches("-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?")) {
-            throw wrong();
+            throw syntaxError();
         }
         return Double.valueOf(word);
     }
@@ -157,7 +157,7 @@ final class JsonText {
         }
     }
 
-    private IllegalArgumentException wrong() {
-        return new IllegalArgumentException("invalid JSON at character " + at + "");
+    private IllegalArgumentException syntaxError() {
+        return new IllegalArgumentException("invalid JSON at character " + at);
     }
 }
