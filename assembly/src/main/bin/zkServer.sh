@@ -439,7 +439,7 @@ find_client_port() {
 # Asks a four-letter word with the keys in CLIENT_JVMFLAGS, or with those of the server itself.
 ask_by_tls() {
   local part classpath="" user_flags tool_flags
-  for part in launchers shell client config model wire tls spi; do
+  for part in launchers status client config model wire tls spi; do
     classpath="$classpath:$(echo "$ZOOLIBDIR/zookit-$part-"*.jar)"
   done
   read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"

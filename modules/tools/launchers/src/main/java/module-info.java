@@ -3,9 +3,11 @@ module io.zookit.launchers {
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;
     requires static io.zookit.cli;
+    requires static io.zookit.client;
     requires io.zookit.config;
     requires io.zookit.server;
     requires static io.zookit.shell;
+    requires io.zookit.status;
     requires static org.jspecify;
 
     provides ch.qos.logback.classic.spi.Configurator with

@@ -1,9 +1,7 @@
 package io.zookit.assembly;
 
+import io.zookit.status.FourLetterClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,11 +189,8 @@ final class Member implements AutoCloseable {
 
     /** The answer to a four-letter word, empty when there is none. */
     String word(String word) {
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout(ANSWER_MILLIS);
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort), ANSWER_MILLIS);
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            return FourLetterClient.send("127.0.0.1", clientPort, word, null, ANSWER_MILLIS);
         } catch (IOException notNow) {
             return "";
         }

@@ -1,12 +1,10 @@
 package io.zookit.assembly;
 
+import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,12 +147,7 @@ final class Server implements AutoCloseable {
 
     /** The answer to a four-letter word. */
     static String word(int port, String word) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout((int) Running.PATIENCE.toMillis());
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return FourLetterClient.send("127.0.0.1", port, word, null, (int) Running.PATIENCE.toMillis());
     }
 
     /**

@@ -8,6 +8,7 @@ import io.zookit.kernel.StartException;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
+import io.zookit.status.FourLetterClient;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,6 +3,7 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;

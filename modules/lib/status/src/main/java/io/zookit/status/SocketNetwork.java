@@ -44,9 +44,7 @@ public final class SocketNetwork implements Network {
         try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             connect(plain, server);
             plain.setSoTimeout(timeoutMillis);
-            Socket socket = tls == null ? plain : tls.createSocket(plain, server.host(), server.port(), true);
-            socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
-            read(socket.getInputStream(), response);
+            read(FourLetterClient.request(plain, server.host(), command, tls), response);
         } catch (IOException failure) {
             if (failure instanceof SocketTimeoutException || failure.getCause() instanceof SocketTimeoutException) {
                 throw new ProbeException(

@@ -120,7 +120,14 @@ class LayoutRulesTest {
                             "io.zookit.history",
                             "io.zookit.client",
                             "info.picocli")),
-            Map.entry("launchers", Set.of("io.zookit.cli", "io.zookit.config", "io.zookit.server", "io.zookit.shell")),
+            Map.entry(
+                    "launchers",
+                    Set.of(
+                            "io.zookit.cli",
+                            "io.zookit.config",
+                            "io.zookit.server",
+                            "io.zookit.shell",
+                            "io.zookit.status")),
             Map.entry("takeover", Set.of("io.zookit.client", "io.zookit.status", "info.picocli")),
             Map.entry("client", Set.of("io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),
             Map.entry("backup", Set.of("io.zookit.subtree", "io.zookit.client", "io.zookit.model", "io.zookit.wire")),

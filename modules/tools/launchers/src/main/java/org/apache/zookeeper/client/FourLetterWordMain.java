@@ -1,8 +1,9 @@
 package org.apache.zookeeper.client;
 
+import io.zookit.client.SecureSockets;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
-import io.zookit.shell.FourLetterClient;
+import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -33,9 +34,11 @@ public final class FourLetterWordMain {
             return;
         }
         try {
-            System.out.println(FourLetterClient.sendOverTls(args[0], port, args[2], properties()));
+            System.out.println(FourLetterClient.send(args[0], port, args[2], SecureSockets.of(properties())));
         } catch (IOException | IllegalArgumentException refused) {
-            System.err.println("No response over TLS from " + args[0] + ":" + port + ": " + refused.getMessage());
+            String reason =
+                    refused instanceof IOException failure ? SecureSockets.reason(failure) : refused.getMessage();
+            System.err.println("No response over TLS from " + args[0] + ":" + port + ": " + reason);
             System.exit(1);
         }
     }
