@@ -1,8 +1,7 @@
 package io.zookit.kernel;
 
-import io.zookit.model.SyncErrors;
+import io.zookit.spi.storage.DirectorySync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,17 +16,8 @@ final class Directories {
         }
     }
 
-    /** Syncs the names in a directory. Windows cannot open a directory, but NTFS logs such changes itself. */
+    /** Syncs the names in a directory. If the volume cannot, the storage warns when it syncs its own. */
     static void force(Path directory) throws IOException {
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel channel = FileChannel.open(directory)) {
-                channel.force(true);
-            } catch (IOException failure) {
-                // The storage warns about such a volume when it syncs its own directories.
-                if (!SyncErrors.isUnsupported(failure)) {
-                    throw failure;
-                }
-            }
-        }
+        DirectorySync.force(directory, unsupported -> {});
     }
 }

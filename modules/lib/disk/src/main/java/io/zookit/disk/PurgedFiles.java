@@ -27,7 +27,7 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      * @throws StorageException if the purge fails
      */
     void purge(DiskCalls disk, int count) {
-        boolean areEnough = SnapshotsOnDisk.soundOnes(snapshots, count) == count;
+        boolean areEnough = SnapshotsOnDisk.countValid(snapshots, count) == count;
         long oldest = snapshots.retain(count);
         if (!areEnough) {
             return;

@@ -1,6 +1,7 @@
 package io.zookit.disk;
 
 import com.sun.nio.file.ExtendedOpenOption;
+import io.zookit.spi.storage.DirectorySync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -138,13 +139,7 @@ public final class RealDisk implements DiskCalls {
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
-        if (isPosix(directory)) {
-            try {
-                force(directory, StandardOpenOption.READ);
-            } catch (IOException failure) {
-                quirks.directorySyncFailed(directory, failure);
-            }
-        }
+        DirectorySync.force(directory, failure -> quirks.directorySyncUnsupported(directory, failure));
     }
 
     private static void force(Path path, OpenOption access) throws IOException {

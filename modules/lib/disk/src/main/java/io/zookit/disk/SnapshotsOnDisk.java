@@ -1,20 +1,16 @@
 package io.zookit.disk;
 
-import io.zookit.model.Acl;
 import io.zookit.model.Check;
-import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +23,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
 
     private final AtomicBoolean writing = new AtomicBoolean();
     // Snapshots that this process has read completely, so that later purges need not verify them again.
-    private final Set<Long> sound = ConcurrentHashMap.newKeySet();
+    private final Set<Long> verified = ConcurrentHashMap.newKeySet();
 
     /** Creates a store in which no snapshot has been verified yet. */
     protected SnapshotsOnDisk() {}
@@ -56,7 +52,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     @Override
     public final SnapshotWriter write(long zxid) {
         Check.state(writing.compareAndSet(false, true), "another snapshot is already being written");
-        sound.remove(zxid);
+        verified.remove(zxid);
         try {
             return writeFile(zxid, () -> writing.set(false));
         } catch (RuntimeException e) {
@@ -68,7 +64,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     @Override
     public final void read(long zxid, SnapshotSink sink) {
         readFile(zxid, sink);
-        sound.add(zxid);
+        verified.add(zxid);
     }
 
     @Override
@@ -79,7 +75,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
         int next = 0;
         while (next < all.size() && kept.size() < count) {
             long zxid = all.get(next);
-            if (isSound(zxid)) {
+            if (isValid(zxid)) {
                 kept.add(zxid);
             }
             next++;
@@ -88,7 +84,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
             // Delete oldest first, so that an interruption leaves the newest snapshots.
             for (int i = all.size() - 1; i >= next; i--) {
                 deleteFiles(all.get(i));
-                sound.remove(all.get(i));
+                verified.remove(all.get(i));
             }
         }
         return kept.isEmpty() ? 0 : kept.get(kept.size() - 1);
@@ -99,7 +95,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
         for (long existing : zxids()) {
             if (existing > zxid) {
                 deleteFiles(existing);
-                sound.remove(existing);
+                verified.remove(existing);
             }
         }
         return true;
@@ -111,43 +107,20 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
      *
      * @return the number of valid snapshots found, at most {@code count}
      */
-    static int soundOnes(SnapshotStore snapshots, int count) {
-        int sound = 0;
-        for (Iterator<Long> newest = snapshots.zxids().iterator(); newest.hasNext() && sound < count; ) {
-            try {
-                snapshots.read(newest.next(), Nowhere.INSTANCE);
-                sound++;
-            } catch (StorageException damaged) {
-                LOGGER.debug("Skipping an unreadable snapshot; the next purge reports it", damaged);
-            }
-        }
-        return sound;
+    static int countValid(SnapshotStore snapshots, int count) {
+        return (int) snapshots.zxids().stream()
+                .filter(zxid -> SnapshotStore.verify(snapshots, zxid, () -> {}).isEmpty())
+                .limit(Math.max(0, count))
+                .count();
     }
 
-    private boolean isSound(long zxid) {
-        if (sound.contains(zxid)) {
+    private boolean isValid(long zxid) {
+        if (verified.contains(zxid)) {
             return true;
         }
-        try {
-            read(zxid, Nowhere.INSTANCE);
-            return true;
-        } catch (StorageException e) {
-            LOGGER.error("Cannot read a snapshot; it does not count toward the retained snapshots: {}", e.getMessage());
-            return false;
-        }
-    }
-
-    /** A sink that discards everything. */
-    private enum Nowhere implements SnapshotSink {
-        INSTANCE;
-
-        @Override
-        public void session(long id, int timeoutMillis) {}
-
-        @Override
-        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {}
-
-        @Override
-        public void end(@Nullable Long digest) {}
+        Optional<StorageException> failure = SnapshotStore.verify(this, zxid, () -> {});
+        failure.ifPresent(e -> LOGGER.error(
+                "Cannot read a snapshot; it does not count toward the retained snapshots: {}", e.getMessage()));
+        return failure.isEmpty();
     }
 }

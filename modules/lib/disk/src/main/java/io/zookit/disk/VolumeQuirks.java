@@ -1,8 +1,6 @@
 package io.zookit.disk;
 
-import io.zookit.model.SyncErrors;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -18,19 +16,13 @@ final class VolumeQuirks {
     private final AtomicBoolean warnedAboutSync = new AtomicBoolean();
     private final AtomicBoolean warnedAboutSize = new AtomicBoolean();
 
-    /** Handles a failed directory sync, and rethrows the failure unless the volume does not support such a sync. */
-    void directorySyncFailed(Path directory, IOException failure) throws IOException {
-        String message = String.valueOf(failure.getMessage());
-        // A FileSystemException comes from opening the directory, not from the sync.
-        if (failure instanceof FileSystemException || !SyncErrors.isUnsupported(failure)) {
-            throw failure;
-        }
+    void directorySyncUnsupported(Path directory, IOException failure) {
         if (!warnedAboutSync.getAndSet(true)) {
             LOG.warn(
                     "The volume of {} cannot sync a directory ({}), so a power failure may lose new files and the"
                             + " acknowledged writes in them. Use another volume in production",
                     directory,
-                    message);
+                    failure.getMessage());
         }
     }
 

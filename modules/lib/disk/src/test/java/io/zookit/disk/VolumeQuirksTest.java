@@ -1,10 +1,11 @@
 package io.zookit.disk;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.spi.storage.DirectorySync;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class VolumeQuirksTest {
     @Test
     void unsupportedDirectorySyncIsTolerated() {
         for (String reason : List.of("Invalid argument", "Operation not supported", "Function not implemented")) {
-            assertDoesNotThrow(() -> quirks.directorySyncFailed(DIRECTORY, new IOException(reason)));
+            assertTrue(DirectorySync.isUnsupported(new IOException(reason)));
         }
     }
 
@@ -30,8 +31,9 @@ class VolumeQuirksTest {
                 new IOException("No space left on device"),
                 new IOException(),
                 new NoSuchFileException("Invalid argument"))) {
-            assertSame(failure, assertThrows(IOException.class, () -> quirks.directorySyncFailed(DIRECTORY, failure)));
+            assertFalse(DirectorySync.isUnsupported(failure), failure::toString);
         }
+        assertThrows(NoSuchFileException.class, () -> new RealDisk(false).forceDirectory(DIRECTORY));
     }
 
     @Test

@@ -130,7 +130,14 @@ class LayoutRulesTest {
                             "io.zookit.status")),
             Map.entry("takeover", Set.of("io.zookit.client", "io.zookit.status", "info.picocli")),
             Map.entry("client", Set.of("io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),
-            Map.entry("backup", Set.of("io.zookit.subtree", "io.zookit.client", "io.zookit.model", "io.zookit.wire")),
+            Map.entry(
+                    "backup",
+                    Set.of(
+                            "io.zookit.spi",
+                            "io.zookit.subtree",
+                            "io.zookit.client",
+                            "io.zookit.model",
+                            "io.zookit.wire")),
             Map.entry("recipes", Set.of("io.zookit.client")),
             Map.entry("shell", Set.of("io.zookit.subtree", "io.zookit.client", "io.zookit.tree", "io.zookit.wire")),
             Map.entry("benchmarks", Set.of()),

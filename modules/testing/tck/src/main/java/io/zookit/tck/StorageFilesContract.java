@@ -12,16 +12,13 @@ import io.zookit.spi.storage.StorageProvider;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,7 +200,7 @@ public abstract class StorageFilesContract {
                                 + folder.unforced(),
                         e);
             }
-            delete(left);
+            DirectoryFixture.delete(left);
         }
 
         @Override
@@ -214,16 +211,6 @@ public abstract class StorageFilesContract {
         @Override
         public void forced(long inode, long start, long end) throws IOException {
             folder.forced(inode, start, end);
-        }
-    }
-
-    private static void delete(Path place) {
-        try (Stream<Path> files = Files.walk(place)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

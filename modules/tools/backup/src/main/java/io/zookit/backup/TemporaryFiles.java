@@ -1,11 +1,9 @@
 package io.zookit.backup;
 
-import io.zookit.model.SyncErrors;
+import io.zookit.spi.storage.DirectorySync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /** Creates temporary files in a target's directory. They hold znode data, so only their owner can read them. */
 final class TemporaryFiles {
@@ -26,18 +24,8 @@ final class TemporaryFiles {
 
     /** Syncs a file's directory entry. */
     static void forceDirectory(Path target) throws IOException {
-        Path path = directoryOf(target);
-        // Only POSIX file systems allow a directory to be opened for syncing.
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
-                directory.force(true);
-            } catch (IOException failure) {
-                // Backups often go to network volumes that can sync only files.
-                if (!SyncErrors.isUnsupported(failure)) {
-                    throw failure;
-                }
-            }
-        }
+        // Backups often go to network volumes that can sync only files.
+        DirectorySync.force(directoryOf(target), unsupported -> {});
     }
 
     private static Path directoryOf(Path target) {

@@ -8,7 +8,6 @@ import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -98,16 +97,16 @@ final class PluginInstallCommand implements Callable<Integer> {
         // Copy to a name that starts with a dot, so that a server starting during the installation ignores the
         // incomplete directory.
         Path arriving = root.resolve("." + name + ".new");
-        delete(arriving);
+        Directories.delete(arriving);
         copy(source, arriving);
         for (Path old : older) {
             Path leaving = root.resolve("." + old.getFileName() + ".old");
-            delete(leaving);
+            Directories.delete(leaving);
             Files.move(old, leaving);
         }
         Files.move(arriving, target);
         for (Path old : older) {
-            delete(root.resolve("." + old.getFileName() + ".old"));
+            Directories.delete(root.resolve("." + old.getFileName() + ".old"));
         }
         plugins.forEach(plugin -> out.println("installed " + PluginCommand.shown(plugin) + " in " + target));
         out.println("zoo.cfg selects it with plugin." + first.kind().word()
@@ -139,7 +138,7 @@ final class PluginInstallCommand implements Callable<Integer> {
 
     private static void deleteWork(Path work, PrintWriter out) throws IOException {
         try {
-            delete(work);
+            Directories.delete(work);
         } catch (IOException inUse) {
             if (isPosix(work)) {
                 throw inUse;
@@ -161,16 +160,6 @@ final class PluginInstallCommand implements Callable<Integer> {
                     Files.createDirectories(copy);
                 } else {
                     Files.copy(file, copy);
-                }
-            }
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
                 }
             }
         }

@@ -115,10 +115,6 @@ final class StorageCopy {
     }
 
     private void delete() throws IOException {
-        try (Stream<Path> copies = Files.walk(directory)) {
-            for (Path copy : copies.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(copy);
-            }
-        }
+        Directories.delete(directory);
     }
 }

@@ -8,13 +8,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A single log or snapshot file at any location. The storage plugin reads the file through a copy or a link in a
@@ -109,7 +107,7 @@ record StoredFile(Path path, String storage, String folder) {
                     .replace(alone + alone.getFileSystem().getSeparator(), "");
             throw new ToolException(path + ": " + why, Main.EXIT_FINDINGS);
         } finally {
-            delete(alone);
+            Directories.delete(alone);
         }
     }
 
@@ -126,13 +124,5 @@ record StoredFile(Path path, String storage, String folder) {
         String magic = magic(path);
         return word + "." + (form.find() ? form.group(1) : "0")
                 + (magic.startsWith(GZIP) ? ".gz" : magic.equals(SNAPPY) ? ".snappy" : "");
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

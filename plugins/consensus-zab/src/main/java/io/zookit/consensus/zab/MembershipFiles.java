@@ -1,7 +1,7 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.model.Escapes;
-import io.zookit.model.SyncErrors;
+import io.zookit.spi.storage.DirectorySync;
 import io.zookit.wire.PropertiesText;
 import io.zookit.zab.Membership;
 import java.io.IOException;
@@ -137,19 +137,12 @@ final class MembershipFiles {
         }
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         Path directory = target.toAbsolutePath().getParent();
-        // Windows cannot open a directory to sync it.
-        if (directory != null
-                && directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel channel = FileChannel.open(directory)) {
-                channel.force(true);
-            } catch (IOException failure) {
-                if (!SyncErrors.isUnsupported(failure)) {
-                    throw failure;
-                }
-                LOG.warn(
-                        "The volume of {} cannot sync a directory, so a power failure may undo this update of the file",
-                        target);
-            }
+        if (directory != null) {
+            DirectorySync.force(
+                    directory,
+                    unsupported -> LOG.warn(
+                            "The volume of {} cannot sync a directory, so a power failure may undo this update of the file",
+                            target));
         }
     }
 

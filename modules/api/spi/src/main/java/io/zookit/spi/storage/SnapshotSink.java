@@ -46,4 +46,20 @@ public interface SnapshotSink {
      * @param digest the digest of the tree (digest version 2), or {@code null} if it is unknown
      */
     void end(@Nullable Long digest);
+
+    /** Returns a sink that ignores the content, and runs a task for each znode. */
+    static SnapshotSink discarding(Runnable perZnode) {
+        return new SnapshotSink() {
+            @Override
+            public void session(long id, int timeoutMillis) {}
+
+            @Override
+            public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+                perZnode.run();
+            }
+
+            @Override
+            public void end(@Nullable Long digest) {}
+        };
+    }
 }

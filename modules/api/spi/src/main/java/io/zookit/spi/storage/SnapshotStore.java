@@ -1,6 +1,7 @@
 package io.zookit.spi.storage;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stores snapshots of the whole state. Each snapshot holds the exact state at one zxid, except for the fuzzy snapshots
@@ -60,5 +61,20 @@ public interface SnapshotStore {
      */
     default boolean deleteAfter(long zxid) {
         return zxids().stream().allMatch(existing -> existing <= zxid);
+    }
+
+    /**
+     * Verifies a snapshot by reading all of it.
+     *
+     * @param perZnode runs for each znode, and may throw an exception to abort the check
+     * @return the reason why the snapshot cannot be read, or empty if it is valid
+     */
+    static Optional<StorageException> verify(SnapshotStore store, long zxid, Runnable perZnode) {
+        try {
+            store.read(zxid, SnapshotSink.discarding(perZnode));
+            return Optional.empty();
+        } catch (StorageException unreadable) {
+            return Optional.of(unreadable);
+        }
     }
 }

@@ -1,16 +1,12 @@
 package io.zookit.kernel.codec;
 
-import io.zookit.model.Acl;
-import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Stores snapshots as encoded blocks; see {@link BlockWriter}. Thread-safe. */
 record EncodedSnapshots(SnapshotStore stored, Coding coding) implements SnapshotStore {
@@ -23,8 +19,13 @@ record EncodedSnapshots(SnapshotStore stored, Coding coding) implements Snapshot
     }
 
     private boolean isEncoded(long zxid) {
-        BlockReader reader = new BlockReader(new Discarding(), coding, zxid);
-        return failureOf(stored, zxid, reader) == null || reader.isEncoded();
+        BlockReader reader = new BlockReader(SnapshotSink.discarding(() -> {}), coding, zxid);
+        try {
+            stored.read(zxid, reader);
+            return true;
+        } catch (StorageException unreadable) {
+            return reader.isEncoded();
+        }
     }
 
     @Override
@@ -53,10 +54,11 @@ record EncodedSnapshots(SnapshotStore stored, Coding coding) implements Snapshot
         List<StorageException> undecodable = new ArrayList<>();
         for (Iterator<Long> newest = zxids().iterator(); newest.hasNext() && valid < count; ) {
             long zxid = newest.next();
-            StorageException failure = failureOf(this, zxid, new Discarding());
+            StorageException failure =
+                    SnapshotStore.verify(this, zxid, () -> {}).orElse(null);
             if (failure == null) {
                 valid++;
-            } else if (failureOf(stored, zxid, new Discarding()) == null) {
+            } else if (SnapshotStore.verify(stored, zxid, () -> {}).isEmpty()) {
                 undecodable.add(failure);
             }
         }
@@ -64,15 +66,6 @@ record EncodedSnapshots(SnapshotStore stored, Coding coding) implements Snapshot
             throw undecodable.get(0);
         }
         return count + undecodable.size();
-    }
-
-    private static @Nullable StorageException failureOf(SnapshotStore store, long zxid, SnapshotSink sink) {
-        try {
-            store.read(zxid, sink);
-            return null;
-        } catch (StorageException failure) {
-            return failure;
-        }
     }
 
     @Override
@@ -83,16 +76,5 @@ record EncodedSnapshots(SnapshotStore stored, Coding coding) implements Snapshot
     @Override
     public boolean deleteAfter(long zxid) {
         return stored.deleteAfter(zxid);
-    }
-
-    private static final class Discarding implements SnapshotSink {
-        @Override
-        public void session(long id, int timeoutMillis) {}
-
-        @Override
-        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {}
-
-        @Override
-        public void end(@Nullable Long digest) {}
     }
 }

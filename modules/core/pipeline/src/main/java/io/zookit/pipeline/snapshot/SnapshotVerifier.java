@@ -1,18 +1,14 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.model.Acl;
-import io.zookit.model.PersistedStat;
 import io.zookit.model.Zxid;
-import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,10 +53,11 @@ final class SnapshotVerifier {
     }
 
     private void read(long zxid) {
-        try {
-            storage.snapshots().read(zxid, new Discarding());
+        StorageException unreadable = SnapshotStore.verify(storage.snapshots(), zxid, this::checkAborted)
+                .orElse(null);
+        if (unreadable == null) {
             valid.add(zxid);
-        } catch (StorageException unreadable) {
+        } else {
             corrupt.add(zxid);
             LOG.error(
                     "Cannot read the snapshot of zxid {}; it does not count toward the retained snapshots: {}",
@@ -88,18 +85,5 @@ final class SnapshotVerifier {
         if (aborted.getAsBoolean()) {
             throw new CancellationException();
         }
-    }
-
-    private final class Discarding implements SnapshotSink {
-        @Override
-        public void session(long id, int timeoutMillis) {}
-
-        @Override
-        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            checkAborted();
-        }
-
-        @Override
-        public void end(@Nullable Long digest) {}
     }
 }
