@@ -54,7 +54,7 @@ class PluginIT {
     }
 
     /**
-     * The jar was compiled from the example's source against the contracts in {@code modules/api/spi/contracts/1.0-preview.txt}. It is kept,
+     * The jar was compiled from the example's source against the SPI of the first release. It is kept,
      * because a compiler of today would compile it for the contracts of today.
      */
     @Test

@@ -57,18 +57,6 @@ class ContractsStayCompatibleTest {
                         + " this version " + (major + 1) + ".0.0.");
     }
 
-    /** The contracts of this version may change until it is released, but not at the cost of plugins that exist already. */
-    @Test
-    void noPluginMadeForAPreviewOfThisVersionIsLeftBehind() throws Exception {
-        Path preview = FOLDER.resolve(major + "." + minor + "-preview.txt");
-        if (Files.exists(preview)) {
-            assertEquals(
-                    "",
-                    String.join("\n", compiled.breaks(Contracts.parse(Files.readString(preview)))),
-                    () -> "Plugins made for " + preview + " would not work any more. Offer the new beside the old.");
-        }
-    }
-
     @Test
     void theContractsAreThoseWrittenDown() throws Exception {
         Path file = file(minor);
