@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,42 +43,17 @@ public final class Client implements AutoCloseable {
     private static final int CREATE_OVERHEAD_BYTES = 256;
     /** The maximum response size. Far above the default znode size limit, to allow for long lists of children. */
     private static final int RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
-    /** The maximum total size of pending requests. */
-    private static final long WAITING_BYTES_MAX = 64L * 1024 * 1024;
-
-    private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
     private final ServerList servers;
     private final ClientEnvironment environment;
     private final ClientSession session;
-    private final SessionExecutor driver;
-    private final OutstandingBytesLimit bytesLimit = new OutstandingBytesLimit(WAITING_BYTES_MAX);
+    private final RequestSender sender;
+    private final KeeperCalls keeper;
     private final StreamCalls streamCalls;
     private final ChangeStreams streams;
     private final StateListeners stateListeners;
 
-    private Client(ClientOptions options, AddressSelector.Lookup lookup) throws IOException {
-        Random random = new Random();
-        servers = ServerList.parse(options.servers(), random);
-        ClientSecurity security = ClientSecurity.of(options.properties());
-        CallbackThread callbacks = new CallbackThread("zookit-client");
-        environment = new SystemEnvironment();
-        stateListeners = new StateListeners();
-        streamCalls = new StreamCalls(servers, new DriverThreads());
-        streams = new ChangeStreams(streamCalls);
-        stateListeners.add(streams::state);
-        stateListeners.add(options.stateListener());
-        session = new ClientSession(options.withStateListener(stateListeners), servers, callbacks);
-        session.onLoss(streams::lost);
-        session.allowKeeper();
-        AddressSelector addresses = new AddressSelector(servers.servers(), lookup, random);
-        int timeout = (int) options.sessionTimeout().toMillis();
-        driver = new ThreadedExecutor(
-                new SocketDriver(session, addresses, security, callbacks, random, timeout, RESPONSE_BYTES_MAX),
-                callbacks);
-    }
-
-    /** Creates a client on top of a {@link SteppedClient}'s session. */
+    /** Creates a client for a session that a {@link SocketDriver} or a {@link SteppedClient} drives. */
     Client(
             ServerList servers,
             ClientSession session,
@@ -91,8 +64,9 @@ public final class Client implements AutoCloseable {
         this.session = session;
         this.stateListeners = stateListeners;
         this.environment = environment;
-        this.driver = driver;
-        streamCalls = new StreamCalls(servers, new DriverThreads());
+        sender = new RequestSender(servers, session, environment, driver);
+        keeper = new KeeperCalls(sender, session.features());
+        streamCalls = new StreamCalls(servers, sender);
         streams = new ChangeStreams(streamCalls);
         stateListeners.add(streams::state);
         session.onLoss(streams::lost);
@@ -117,9 +91,23 @@ public final class Client implements AutoCloseable {
     }
 
     static Client connect(ClientOptions options, AddressSelector.Lookup lookup) {
+        Random random = new Random();
+        ServerList servers = ServerList.parse(options.servers(), random);
+        ClientSecurity security = ClientSecurity.of(options.properties());
+        CallbackThread callbacks = new CallbackThread("zookit-client");
+        StateListeners listeners = new StateListeners();
+        ClientSession session = new ClientSession(options.withStateListener(listeners), servers, callbacks);
+        session.allowKeeper();
+        AddressSelector addresses = new AddressSelector(servers.servers(), lookup, random);
+        int timeout = (int) options.sessionTimeout().toMillis();
         try {
-            Client client = new Client(options, lookup);
-            client.driver.start();
+            SessionExecutor driver = new ThreadedExecutor(
+                    new SocketDriver(session, addresses, security, callbacks, random, timeout, RESPONSE_BYTES_MAX),
+                    callbacks);
+            Client client = new Client(servers, session, listeners, new SystemEnvironment(), driver);
+            // Added last, so that change streams see a new state before the application does.
+            listeners.add(options.stateListener());
+            driver.start();
             return client;
         } catch (IOException noSelector) {
             throw new UncheckedIOException("cannot open a selector", noSelector);
@@ -169,7 +157,7 @@ public final class Client implements AutoCloseable {
      * certainty" in {@code docs/develop/java-client.md}.
      */
     public boolean isSessionCertain() {
-        return session.isCertain(now());
+        return session.isCertain(sender.now());
     }
 
     /**
@@ -236,7 +224,7 @@ public final class Client implements AutoCloseable {
         byte[] ownData = data == null ? null : data.clone();
         List<Acl> ownAcl = List.copyOf(acl);
         return new ParentCreation(
-                        toServer(path, mode.isSequential()),
+                        sender.toServer(path, mode.isSequential()),
                         () -> create(path, ownData, mode, ownAcl, ttlMillis),
                         ancestor -> createAncestor(ancestor, ownAcl))
                 .start();
@@ -246,19 +234,20 @@ public final class Client implements AutoCloseable {
         String path = servers.toClient(serverPath);
         JuteWriter body = new JuteWriter(CREATE_OVERHEAD_BYTES);
         Requests.create(body, serverPath, new Change.Create(path, new byte[0], CreateMode.PERSISTENT, acl, 0));
-        return send(OpCode.CREATE, path, body.toByteArray(), response -> path);
+        return sender.send(OpCode.CREATE, path, body.toByteArray(), response -> path);
     }
 
     private <T> CompletableFuture<T> create(OpCode operation, Change.Create created, Call.Decoder<T> decoder) {
         byte[] data = created.data();
         JuteWriter body = new JuteWriter(CREATE_OVERHEAD_BYTES + (data == null ? 0 : data.length));
-        Requests.create(body, toServer(created), created);
-        return send(operation, created.path(), body.toByteArray(), decoder);
+        Requests.create(body, sender.toServer(created), created);
+        return sender.send(operation, created.path(), body.toByteArray(), decoder);
     }
 
     /** Deletes a znode that has no children, and returns its path. */
     public CompletableFuture<String> delete(String path, int version) {
-        return send(OpCode.DELETE, path, Requests.pathAndNumber(toServer(path), version), response -> path);
+        return sender.send(
+                OpCode.DELETE, path, Requests.pathAndNumber(sender.toServer(path), version), response -> path);
     }
 
     /**
@@ -272,7 +261,7 @@ public final class Client implements AutoCloseable {
      * @throws IllegalArgumentException if the path is the root of the server's tree
      */
     public CompletableFuture<Integer> deleteRecursively(String path) {
-        if (toServer(path).equals(ZnodePath.ROOT)) {
+        if (sender.toServer(path).equals(ZnodePath.ROOT)) {
             throw new IllegalArgumentException("The root znode cannot be deleted");
         }
         return new DeletionRequests(this, path).send();
@@ -292,49 +281,7 @@ public final class Client implements AutoCloseable {
      * @return the path
      */
     public CompletableFuture<String> deleteAtomically(String path, int znodesMax) {
-        if (znodesMax < 1) {
-            throw new IllegalArgumentException("The limit must be positive, not " + znodesMax);
-        }
-        byte[] body = Requests.pathAndNumber(toServer(path), znodesMax);
-        return removeRecursive(path, body, true);
-    }
-
-    /**
-     * Sends a recursive remove if the server supports it. The feature flags are read before every attempt, because the
-     * server stops announcing the feature when a member that does not support it joins the ensemble.
-     */
-    private CompletableFuture<String> removeRecursive(String path, byte[] body, boolean mayRetry) {
-        return readFeatures(path).thenCompose(flags -> {
-            if ((flags & KeeperFeatures.REMOVE_RECURSIVE) == 0) {
-                throw new ClientException(
-                        ErrorCode.UNIMPLEMENTED, path, false, "The server cannot delete a subtree atomically: " + path);
-            }
-            Call<String> call = call(OpCode.DELETE, path, body, response -> path);
-            call.number = KeeperProtocol.REMOVE_RECURSIVE;
-            call.requiredFeatures = KeeperFeatures.REMOVE_RECURSIVE;
-            // A reconnect discards the feature flags, so the request may fail with UNIMPLEMENTED without being sent. In
-            // that case, read the flags of the new connection and retry once.
-            return send(call)
-                    .exceptionallyCompose(failure -> mayRetry && ClientException.is(failure, ErrorCode.UNIMPLEMENTED)
-                            ? removeRecursive(path, body, false)
-                            : CompletableFuture.failedFuture(failure));
-        });
-    }
-
-    /** Reads the feature flags of the connected server, and records them for its connection. */
-    private CompletableFuture<Integer> readFeatures(String path) {
-        Call<Integer> call =
-                call(OpCode.GET_DATA, path, Requests.pathAndFlag(KeeperProtocol.FLAGS_PATH, false), body -> {
-                    int flags = KeeperProtocol.featureFlags(body);
-                    session.features().set(flags);
-                    return flags;
-                });
-        call.readsFeatures = true;
-        return send(call)
-                .exceptionallyCompose(failure ->
-                        ClientException.is(failure, ErrorCode.NO_NODE) || ClientException.is(failure, ErrorCode.NO_AUTH)
-                                ? CompletableFuture.completedFuture(KeeperFeatures.NONE)
-                                : CompletableFuture.failedFuture(failure));
+        return keeper.deleteAtomically(path, znodesMax);
     }
 
     /**
@@ -342,19 +289,19 @@ public final class Client implements AutoCloseable {
      * the next change, including the znode's creation.
      */
     public CompletableFuture<Stat> stat(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return read(OpCode.EXISTS, path, JuteReader::readStat, Watches.Kind.DATA, watcher);
+        return sender.read(OpCode.EXISTS, path, JuteReader::readStat, Watches.Kind.DATA, watcher);
     }
 
     /**
      * Returns the data and stat of a znode. The watcher is notified when the data is next set or the znode is deleted.
      */
     public CompletableFuture<Data> get(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return read(OpCode.GET_DATA, path, Requests::data, Watches.Kind.DATA, watcher);
+        return sender.read(OpCode.GET_DATA, path, Requests::data, Watches.Kind.DATA, watcher);
     }
 
     /** Returns the children of a znode. The watcher is notified when a child is next created or deleted. */
     public CompletableFuture<Children> children(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return read(OpCode.GET_CHILDREN2, path, Requests::children, Watches.Kind.CHILDREN, watcher);
+        return sender.read(OpCode.GET_CHILDREN2, path, Requests::children, Watches.Kind.CHILDREN, watcher);
     }
 
     /**
@@ -367,7 +314,7 @@ public final class Client implements AutoCloseable {
      * cases, requests that the caller sends before the future completes may take effect first.
      */
     public CompletableFuture<ChildData> childrenWithData(String path) {
-        return tryList(path, true, KeeperProtocol::childData)
+        return keeper.tryList(path, true, KeeperProtocol::childData)
                 .thenCompose(listed -> listed.isPresent()
                         ? CompletableFuture.completedFuture(listed.get())
                         : new ChildDataReader(this, path).start());
@@ -381,73 +328,60 @@ public final class Client implements AutoCloseable {
      * first.
      */
     public CompletableFuture<Optional<ChildStats>> tryChildrenWithStats(String path) {
-        return tryList(path, false, KeeperProtocol::childStats);
-    }
-
-    private <T> CompletableFuture<Optional<T>> tryList(String path, boolean withData, Call.Decoder<T> decoder) {
-        byte[] body = KeeperProtocol.listRequest(toServer(path), withData);
-        Supplier<CompletableFuture<Optional<T>>> list = () -> {
-            Call<T> call = call(OpCode.GET_CHILDREN2, path, body, decoder);
-            call.number = KeeperProtocol.LIST_WITH_STAT_AND_DATA;
-            call.requiredFeatures = KeeperFeatures.LIST_WITH_STAT_AND_DATA;
-            // On any error except NO_NODE, return empty so that the caller falls back to standard requests. If the
-            // error is not specific to this operation, those requests report it.
-            return send(call)
-                    .thenApply(Optional::of)
-                    .exceptionallyCompose(failure -> ClientException.is(failure, ErrorCode.NO_NODE)
-                            ? CompletableFuture.failedFuture(failure)
-                            : CompletableFuture.completedFuture(Optional.empty()));
-        };
-        return session.features().areKnown() ? list.get() : readFeatures(path).thenCompose(flags -> list.get());
+        return keeper.tryList(path, false, KeeperProtocol::childStats);
     }
 
     /** Sets the data of a znode and returns its new stat. */
     public CompletableFuture<Stat> set(String path, byte @Nullable [] data, int version) {
-        return send(OpCode.SET_DATA, path, Requests.setData(toServer(path), data, version), JuteReader::readStat);
+        return sender.send(
+                OpCode.SET_DATA, path, Requests.setData(sender.toServer(path), data, version), JuteReader::readStat);
     }
 
     /** Returns the ACL of a znode. */
     public CompletableFuture<AccessList> accessList(String path) {
-        return send(OpCode.GET_ACL, path, Requests.path(toServer(path)), Requests::accessList);
+        return sender.send(OpCode.GET_ACL, path, Requests.path(sender.toServer(path)), Requests::accessList);
     }
 
     /** Sets the ACL of a znode. The version is the expected ACL version. */
     public CompletableFuture<Stat> setAccessList(String path, List<Acl> acl, int version) {
-        return send(OpCode.SET_ACL, path, Requests.setAcl(toServer(path), acl, version), JuteReader::readStat);
+        return sender.send(
+                OpCode.SET_ACL, path, Requests.setAcl(sender.toServer(path), acl, version), JuteReader::readStat);
     }
 
     /** Completes when the connected server has applied everything that was committed before this call. */
     public CompletableFuture<String> sync(String path) {
-        return send(OpCode.SYNC, path, Requests.path(toServer(path)), response -> path);
+        return sender.send(OpCode.SYNC, path, Requests.path(sender.toServer(path)), response -> path);
     }
 
     /** Returns the paths of this session's ephemeral znodes that start with a prefix. */
     public CompletableFuture<List<String>> ephemerals(String prefix) {
-        return send(
+        return sender.send(
                 OpCode.GET_EPHEMERALS,
                 prefix,
-                Requests.path(toServer(prefix)),
+                Requests.path(sender.toServer(prefix)),
                 response ->
                         response.readStrings().stream().map(servers::toClient).toList());
     }
 
     /** Returns the number of descendants of a znode. */
     public CompletableFuture<Integer> descendants(String path) {
-        return send(OpCode.GET_ALL_CHILDREN_NUMBER, path, Requests.path(toServer(path)), JuteReader::readInt);
+        return sender.send(
+                OpCode.GET_ALL_CHILDREN_NUMBER, path, Requests.path(sender.toServer(path)), JuteReader::readInt);
     }
 
     /** Returns the identities that the server has authenticated for this client ({@code whoAmI}). */
     public CompletableFuture<List<Id>> identities() {
-        return send(OpCode.WHO_AM_I, "", new byte[0], Requests::identities);
+        return sender.send(OpCode.WHO_AM_I, "", new byte[0], Requests::identities);
     }
 
     /** Adds a persistent watch, which remains until it is removed, and returns its path. The znode need not exist. */
     public CompletableFuture<String> watch(String path, WatchMode mode, Consumer<WatchEvent> watcher) {
-        String name = toServer(path);
+        String name = sender.toServer(path);
         Watches.Kind kind = mode == WatchMode.PERSISTENT ? Watches.Kind.PERSISTENT : Watches.Kind.PERSISTENT_RECURSIVE;
-        Call<String> call = call(OpCode.ADD_WATCH, path, Requests.pathAndNumber(name, mode.code()), response -> path);
+        Call<String> call =
+                sender.call(OpCode.ADD_WATCH, path, Requests.pathAndNumber(name, mode.code()), response -> path);
         call.watching = new Call.WatchRegistration(kind, name, watcher);
-        return send(call);
+        return sender.send(call);
     }
 
     /**
@@ -455,7 +389,7 @@ public final class Client implements AutoCloseable {
      * path of every znode in memory.
      */
     public ChangeStream changes(String path, ChangeListener listener) {
-        toServer(path);
+        sender.toServer(path);
         return streams.open(path, ChangeStream.FROM_SNAPSHOT, listener);
     }
 
@@ -465,7 +399,7 @@ public final class Client implements AutoCloseable {
      * {@link ChangeListener#missed} and delivers the whole subtree.
      */
     public ChangeStream changesSince(String path, long zxid, ChangeListener listener) {
-        toServer(path);
+        sender.toServer(path);
         if (zxid < 0) {
             throw new IllegalArgumentException("Invalid zxid " + zxid);
         }
@@ -476,7 +410,11 @@ public final class Client implements AutoCloseable {
      * Checks that the server has a watch of this client on a path. Fails with {@link ErrorCode#NO_WATCHER} otherwise.
      */
     public CompletableFuture<String> checkWatches(String path, WatchType type) {
-        return send(OpCode.CHECK_WATCHES, path, Requests.pathAndNumber(toServer(path), type.code()), response -> path);
+        return sender.send(
+                OpCode.CHECK_WATCHES,
+                path,
+                Requests.pathAndNumber(sender.toServer(path), type.code()),
+                response -> path);
     }
 
     /**
@@ -486,11 +424,11 @@ public final class Client implements AutoCloseable {
      * @param evenAlone whether to remove the watches locally if no server is connected
      */
     public CompletableFuture<String> removeWatches(String path, WatchType type, boolean evenAlone) {
-        String name = toServer(path);
+        String name = sender.toServer(path);
         Call<String> call =
-                call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), response -> path);
+                sender.call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), response -> path);
         call.watchRemoval = new Call.WatchRemoval(type, name, evenAlone);
-        return send(call);
+        return sender.send(call);
     }
 
     /**
@@ -498,15 +436,15 @@ public final class Client implements AutoCloseable {
      * server's watch is removed too. Apache ZooKeeper before 3.5 keeps that watch until it fires.
      */
     public void unwatch(String path, Consumer<WatchEvent> watcher) {
-        toServer(path);
+        sender.toServer(path);
         streamCalls.unwatch(path, WatchType.ANY, watcher);
     }
 
     /** Reads the data of several znodes atomically ({@code multiRead}). */
     public CompletableFuture<DataTogether> getTogether(List<String> paths) {
-        byte[] body = MultiRequests.get(paths.stream().map(this::toServer).toList());
-        Call<List<DataTogether.Part>> call = call(OpCode.MULTI_READ, "", body, MultiRequests::dataParts);
-        return send(call).thenApply(parts -> new DataTogether(call.zxid, List.copyOf(parts)));
+        byte[] body = MultiRequests.get(paths.stream().map(sender::toServer).toList());
+        Call<List<DataTogether.Part>> call = sender.call(OpCode.MULTI_READ, "", body, MultiRequests::dataParts);
+        return sender.send(call).thenApply(parts -> new DataTogether(call.zxid, List.copyOf(parts)));
     }
 
     /**
@@ -515,13 +453,13 @@ public final class Client implements AutoCloseable {
      */
     public CompletableFuture<List<Change.Result>> multi(List<Change> changes) {
         List<Change> all = List.copyOf(changes);
-        byte[] body = MultiRequests.changes(all, this::toServer);
-        return send(OpCode.MULTI, "", body, response -> MultiRequests.results(response, all, servers::toClient));
+        byte[] body = MultiRequests.changes(all, sender::toServer);
+        return sender.send(OpCode.MULTI, "", body, response -> MultiRequests.results(response, all, servers::toClient));
     }
 
     /** Runs a task on the callback thread, after all callbacks queued so far. */
     public void later(Runnable step) {
-        driver.later(step);
+        sender.later(step);
     }
 
     /**
@@ -530,7 +468,8 @@ public final class Client implements AutoCloseable {
      */
     public CompletableFuture<Data> reconfigure(
             @Nullable String joining, @Nullable String leaving, @Nullable String members, long version) {
-        return send(OpCode.RECONFIG, "", Requests.reconfigure(joining, leaving, members, version), Requests::data);
+        return sender.send(
+                OpCode.RECONFIG, "", Requests.reconfigure(joining, leaving, members, version), Requests::data);
     }
 
     /**
@@ -538,7 +477,7 @@ public final class Client implements AutoCloseable {
      * is accepted; the transfer itself can still fail. Requires a Zookit server and write permission on {@code /zookeeper/config}.
      */
     public CompletableFuture<Boolean> transferLeadership(long serverId) {
-        return control(ControlRequest.TRANSFER_LEADERSHIP, serverId);
+        return sender.control(ControlRequest.TRANSFER_LEADERSHIP, serverId, response -> true);
     }
 
     /**
@@ -547,7 +486,7 @@ public final class Client implements AutoCloseable {
      * permission on {@code /zookeeper/config}.
      */
     public CompletableFuture<Boolean> drain(boolean draining) {
-        return control(ControlRequest.DRAIN, draining ? 1 : 0);
+        return sender.control(ControlRequest.DRAIN, draining ? 1 : 0, response -> true);
     }
 
     /**
@@ -557,19 +496,7 @@ public final class Client implements AutoCloseable {
      * @param dryRun whether only to validate the file and to list the changes
      */
     public CompletableFuture<ReloadReport> reload(boolean dryRun) {
-        ResponseFuture<ReloadReport> report = new ResponseFuture<>(driver::isCallbackThread, false);
-        new ReloadPoller(this, report).start(dryRun);
-        return report;
-    }
-
-    private CompletableFuture<Boolean> control(int action, long argument) {
-        return control(action, argument, response -> true);
-    }
-
-    <T> CompletableFuture<T> control(int action, long argument, Call.Decoder<T> decoder) {
-        Call<T> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), decoder);
-        call.number = ControlRequest.NUMBER;
-        return send(call);
+        return new ReloadPoller(sender, environment).start(dryRun);
     }
 
     /**
@@ -579,103 +506,17 @@ public final class Client implements AutoCloseable {
      * discarded.
      */
     public CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
-        byte[] own = secret.clone();
-        Call<Boolean> call = call(OpCode.AUTH, "", new byte[0], response -> true);
-        return admit(call, () -> session.authenticate(scheme, own, call, now()));
+        return sender.authenticate(scheme, secret);
     }
 
     /** Closes the session, which deletes its ephemeral znodes. Waits up to five seconds for a server to confirm. */
     @Override
     public void close() {
-        session.releaseLease();
-        Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], response -> true);
-        driver.execute(() -> session.close(call, CLOSE_TIMEOUT_MILLIS, now()));
-        // Without a response, the servers end the session after its timeout.
-        driver.awaitTermination(TimeUnit.SECONDS.toMillis(1) + CLOSE_TIMEOUT_MILLIS);
+        sender.close();
     }
 
     /** Returns the clock, randomness, timers and blocking for code that is built on this client. */
     public ClientEnvironment environment() {
         return environment;
-    }
-
-    private long now() {
-        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime());
-    }
-
-    private <T> CompletableFuture<T> read(
-            OpCode operation,
-            String path,
-            Call.Decoder<T> decoder,
-            Watches.Kind kind,
-            @Nullable Consumer<WatchEvent> watcher) {
-        String name = toServer(path);
-        Call<T> call = call(operation, path, Requests.pathAndFlag(name, watcher != null), decoder);
-        call.watching = watcher == null ? null : new Call.WatchRegistration(kind, name, watcher);
-        return send(call);
-    }
-
-    private <T> CompletableFuture<T> send(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
-        return send(call(operation, path, body, decoder));
-    }
-
-    private <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
-        ResponseFuture<T> response = new ResponseFuture<>(driver::isCallbackThread, Call.isRead(operation));
-        Call<T> call = new Call<>(operation, path, body, decoder, response, bytesLimit);
-        call.chroot = servers.chroot();
-        return call;
-    }
-
-    private <T> CompletableFuture<T> send(Call<T> call) {
-        return admit(call, () -> session.submit(call, now()));
-    }
-
-    private <T> CompletableFuture<T> admit(Call<T> call, Runnable submission) {
-        if (bytesLimit.take(call.body.length)) {
-            driver.execute(submission);
-        } else {
-            call.result.completeExceptionally(new ClientException(
-                    ErrorCode.THROTTLED_OP,
-                    call.path,
-                    false,
-                    "Outstanding requests have reached the limit of " + WAITING_BYTES_MAX
-                            + " bytes. Wait for responses before sending more requests."));
-        }
-        return call.result;
-    }
-
-    /** Passes the requests of change streams to the I/O thread. */
-    private final class DriverThreads implements StreamCalls.SessionThreads {
-        @Override
-        public void execute(StreamCalls.Step step) {
-            driver.execute(() -> step.run(session, now()));
-        }
-
-        @Override
-        public void later(Runnable step) {
-            Client.this.later(step);
-        }
-    }
-
-    private String toServer(Change change) {
-        return change instanceof Change.Create create && create.mode().isSequential()
-                ? toServer(create.path(), true)
-                : toServer(change.path());
-    }
-
-    private String toServer(String path) {
-        return toServer(path, false);
-    }
-
-    /**
-     * Validates a path and prepends the chroot. A sequential path may end with a slash: the name is then only the
-     * sequence number.
-     */
-    private String toServer(String path, boolean sequential) {
-        String problem = ZnodePath.problem(sequential ? path + "1" : path);
-        if (problem != null) {
-            throw new IllegalArgumentException("Path \"" + path + "\": " + problem);
-        }
-        return servers.toServer(path);
     }
 }

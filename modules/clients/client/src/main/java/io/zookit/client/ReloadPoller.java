@@ -12,27 +12,30 @@ import java.util.function.Consumer;
 final class ReloadPoller {
     private static final long POLL_MILLIS = 25;
 
-    private final Client client;
+    private final RequestSender sender;
+    private final ClientEnvironment environment;
     private final CompletableFuture<ReloadReport> report;
 
-    ReloadPoller(Client client, CompletableFuture<ReloadReport> report) {
-        this.client = client;
-        this.report = report;
+    ReloadPoller(RequestSender sender, ClientEnvironment environment) {
+        this.sender = sender;
+        this.environment = environment;
+        this.report = sender.newFuture(false);
     }
 
-    void start(boolean dryRun) {
-        then(client.control(ControlRequest.RELOAD, dryRun ? 1 : 0, JuteReader::readLong), this::pollLater);
+    CompletableFuture<ReloadReport> start(boolean dryRun) {
+        then(sender.control(ControlRequest.RELOAD, dryRun ? 1 : 0, JuteReader::readLong), this::pollLater);
+        return report;
     }
 
     private void pollLater(long id) {
         if (!report.isDone()) {
-            client.environment().schedule(() -> client.later(() -> poll(id)), POLL_MILLIS);
+            environment.schedule(() -> sender.later(() -> poll(id)), POLL_MILLIS);
         }
     }
 
     private void poll(long id) {
         then(
-                client.control(ControlRequest.RELOAD_RESULT, id, ReloadPoller::result),
+                sender.control(ControlRequest.RELOAD_RESULT, id, ReloadPoller::result),
                 result -> result.ifPresentOrElse(report::complete, () -> pollLater(id)));
     }
 

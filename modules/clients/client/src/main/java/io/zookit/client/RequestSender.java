@@ -1,0 +1,132 @@
+package io.zookit.client;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.model.ZnodePath;
+import io.zookit.wire.ControlRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the requests of a {@link Client}, bounds their total size, and passes them to the I/O thread. Thread-safe. */
+final class RequestSender implements StreamCalls.SessionThreads {
+    /** The maximum total size of pending requests. */
+    private static final long WAITING_BYTES_MAX = 64L * 1024 * 1024;
+
+    private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
+
+    private final ServerList servers;
+    private final ClientSession session;
+    private final ClientEnvironment environment;
+    private final SessionExecutor driver;
+    private final OutstandingBytesLimit bytesLimit = new OutstandingBytesLimit(WAITING_BYTES_MAX);
+
+    RequestSender(ServerList servers, ClientSession session, ClientEnvironment environment, SessionExecutor driver) {
+        this.servers = servers;
+        this.session = session;
+        this.environment = environment;
+        this.driver = driver;
+    }
+
+    <T> CompletableFuture<T> send(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
+        return send(call(operation, path, body, decoder));
+    }
+
+    <T> Call<T> call(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
+        ResponseFuture<T> response = newFuture(Call.isRead(operation));
+        Call<T> call = new Call<>(operation, path, body, decoder, response, bytesLimit);
+        call.chroot = servers.chroot();
+        return call;
+    }
+
+    <T> CompletableFuture<T> send(Call<T> call) {
+        return admit(call, () -> session.submit(call, now()));
+    }
+
+    <T> CompletableFuture<T> read(
+            OpCode operation,
+            String path,
+            Call.Decoder<T> decoder,
+            Watches.Kind kind,
+            @Nullable Consumer<WatchEvent> watcher) {
+        String name = toServer(path);
+        Call<T> call = call(operation, path, Requests.pathAndFlag(name, watcher != null), decoder);
+        call.watching = watcher == null ? null : new Call.WatchRegistration(kind, name, watcher);
+        return send(call);
+    }
+
+    <T> CompletableFuture<T> control(int action, long argument, Call.Decoder<T> decoder) {
+        Call<T> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), decoder);
+        call.number = ControlRequest.NUMBER;
+        return send(call);
+    }
+
+    private <T> CompletableFuture<T> admit(Call<T> call, Runnable submission) {
+        if (bytesLimit.take(call.body.length)) {
+            driver.execute(submission);
+        } else {
+            call.result.completeExceptionally(new ClientException(
+                    ErrorCode.THROTTLED_OP,
+                    call.path,
+                    false,
+                    "Outstanding requests have reached the limit of " + WAITING_BYTES_MAX
+                            + " bytes. Wait for responses before sending more requests."));
+        }
+        return call.result;
+    }
+
+    long now() {
+        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime());
+    }
+
+    String toServer(Change change) {
+        return change instanceof Change.Create create && create.mode().isSequential()
+                ? toServer(create.path(), true)
+                : toServer(change.path());
+    }
+
+    String toServer(String path) {
+        return toServer(path, false);
+    }
+
+    /**
+     * Validates a path and prepends the chroot. A sequential path may end with a slash: the name is then only the
+     * sequence number.
+     */
+    String toServer(String path, boolean sequential) {
+        String problem = ZnodePath.problem(sequential ? path + "1" : path);
+        if (problem != null) {
+            throw new IllegalArgumentException("Path \"" + path + "\": " + problem);
+        }
+        return servers.toServer(path);
+    }
+
+    <T> ResponseFuture<T> newFuture(boolean read) {
+        return new ResponseFuture<>(driver::isCallbackThread, read);
+    }
+
+    CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
+        byte[] own = secret.clone();
+        Call<Boolean> call = call(OpCode.AUTH, "", new byte[0], response -> true);
+        return admit(call, () -> session.authenticate(scheme, own, call, now()));
+    }
+
+    void close() {
+        session.releaseLease();
+        Call<Boolean> call = call(OpCode.CLOSE_SESSION, "", new byte[0], response -> true);
+        driver.execute(() -> session.close(call, CLOSE_TIMEOUT_MILLIS, now()));
+        // Without a response, the servers end the session after its timeout.
+        driver.awaitTermination(TimeUnit.SECONDS.toMillis(1) + CLOSE_TIMEOUT_MILLIS);
+    }
+
+    @Override
+    public void execute(StreamCalls.Step step) {
+        driver.execute(() -> step.run(session, now()));
+    }
+
+    @Override
+    public void later(Runnable step) {
+        driver.later(step);
+    }
+}
