@@ -44,7 +44,7 @@ record BenchmarkOptions(
               (none)               throughput, CPU time and latency of each scenario on one server
               --ensemble           the same on three servers
               --tls                the same over TLS, through a tunnel in the driver
-              --all                the summary table of the README: each row on each server, with ratios and targets
+              --all                the summary table of the README: each row on each server, with ratios
               --load               run the rows of --only against servers that are already running; needs --ports and --pids
               --failover           the write outage when the leader of three servers is killed, and the time until it serves again
               --freeze             the same when the leader is frozen with SIGSTOP, so that its connections stay open
@@ -54,7 +54,7 @@ record BenchmarkOptions(
               --snapshots          write latency, completed snapshots and log to replay, with and without concurrent snapshots
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
               --comeback           the time until all clients of a killed leader are served by the other two servers
-              --sessions           CPU time of sessions and watch events, and heap per idle session
+              --sessions           short for --all --only sessions,watches
               --large              restart, write stalls, snapshots and crash recovery with a tree of --znodes; only Zookit servers.
                                    Keeps the tree in --directory for later runs
               --large-follower     the time until an empty follower has received that tree and serves
@@ -69,7 +69,7 @@ record BenchmarkOptions(
                                    sessions, watches, children-N and discovery; the suffix @3 selects three servers. --all also
                                    accepts the prefix cold-, restart@3, failover@3, and the groups targets and basics
               --rounds N           measurements on each server (3; 5 with --all)
-              --seconds N          length of one measurement (4; 1 with --all; 20 with --isolation, --snapshots, --sessions and --profile)
+              --seconds N          length of one measurement (4; 1 with --all; 20 with --isolation, --snapshots and --profile)
               --warm-up N          longest warm-up of a row in seconds, for --all and the profiles
               --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
                                    --growth, --large and the profiles only zookit)
@@ -104,7 +104,6 @@ record BenchmarkOptions(
         SNAPSHOTS,
         START,
         COMEBACK,
-        SESSIONS,
         GROWTH,
         LARGE,
         LARGE_FOLLOWER,
@@ -156,7 +155,10 @@ record BenchmarkOptions(
                 case "--snapshots" -> mode = Mode.SNAPSHOTS;
                 case "--start" -> mode = Mode.START;
                 case "--comeback" -> mode = Mode.COMEBACK;
-                case "--sessions" -> mode = Mode.SESSIONS;
+                case "--sessions" -> {
+                    mode = Mode.ALL;
+                    values.put("--only", "sessions,watches");
+                }
                 case "--large" -> mode = Mode.LARGE;
                 case "--large-follower" -> mode = Mode.LARGE_FOLLOWER;
                 case "--growth" -> mode = Mode.GROWTH;

@@ -48,7 +48,6 @@ final class Main {
                     case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
                     case START -> new StartTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();
-                    case SESSIONS -> new SessionTrial(options, java, System.err).run();
                     case LARGE -> new LargeTreeTrial(options, System.err).run();
                     case LARGE_FOLLOWER -> new LargeTreeTrial(options, System.err).runFollower();
                     case GROWTH -> new GrowthTrial(options, System.err).run();

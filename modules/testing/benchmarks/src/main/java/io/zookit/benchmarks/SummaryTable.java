@@ -8,29 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The summary table, with a line for each figure of each row. It shows the median of each server, the first server's
- * median divided by that of each other server, and whether the first server meets its target.
+ * The summary table, with a line for each figure of each row. It shows the median of each server, and the first server's
+ * median divided by that of each other server.
  */
 final class SummaryTable {
-    /** The ratio to Apache ZooKeeper that a figure should reach: a minimum for throughput, otherwise a maximum. */
-    private static final Map<Line, Double> TARGETS = Map.ofEntries(
-            Map.entry(new Line("children-10000", Figure.CPU), 0.4),
-            Map.entry(new Line("children-100", Figure.CPU), 0.12),
-            Map.entry(new Line("discovery", Figure.MILLIS), 0.4),
-            Map.entry(new Line("sessions", Figure.THROUGHPUT), 2.0),
-            Map.entry(new Line("sessions@3", Figure.THROUGHPUT), 2.5),
-            Map.entry(new Line("watches", Figure.CPU), 0.3),
-            Map.entry(new Line("set-100-1x1@3", Figure.THROUGHPUT), 1.6),
-            Map.entry(new Line("set-100-1x1@3", Figure.P99), 1.0),
-            Map.entry(new Line("set-100@3", Figure.CPU), 0.125),
-            Map.entry(new Line("cold-set-100@3", Figure.CPU), 0.25),
-            Map.entry(new Line("restart@3", Figure.MILLIS), 0.6));
-
-    /**
-     * A figure also meets its target if it is within this factor of the null server's figure, because the null server
-     * is the lower bound on cost.
-     */
-    private static final double NEAR_FLOOR = 1.3;
 
     private record Line(String row, Figure figure) {}
 
@@ -73,11 +54,7 @@ final class SummaryTable {
         List<String> header = new ArrayList<>(List.of("workload", "figure"));
         header.addAll(servers);
         servers.stream().skip(1).forEach(other -> header.add("ratio to " + other));
-        StringBuilder alignment = new StringBuilder("|---|---|").append("---:|".repeat(header.size() - 2));
-        if (hasTargets()) {
-            header.add("target");
-            alignment.append("---|");
-        }
+        String alignment = "|---|---|" + "---:|".repeat(header.size() - 2);
         StringBuilder text = new StringBuilder(join(header)).append(alignment).append('\n');
         for (SummaryRow row : rows) {
             String title = row.title();
@@ -97,29 +74,7 @@ final class SummaryTable {
             cells.add(number(median(line, server)) + (isDriverBound ? "*" : ""));
         }
         servers.stream().skip(1).forEach(other -> cells.add(number(ratio(line, other))));
-        if (hasTargets()) {
-            cells.add(verdict(line));
-        }
         return cells;
-    }
-
-    private boolean hasTargets() {
-        return servers.indexOf(ServerCommand.APACHE) > 0;
-    }
-
-    private String verdict(Line line) {
-        Double target = TARGETS.get(line);
-        double toApache = ratio(line, ServerCommand.APACHE);
-        if (target == null || Double.isNaN(toApache)) {
-            return "";
-        }
-        boolean isRate = line.figure == Figure.THROUGHPUT;
-        double toFloor = ratio(line, ServerCommand.NULL);
-        String bound = (isRate ? "at least " : "at most ") + target;
-        if (isRate ? toApache >= target : toApache <= target) {
-            return bound + ": met";
-        }
-        return bound + ((isRate ? 1 / toFloor : toFloor) <= NEAR_FLOOR ? ": near null" : ": missed");
     }
 
     private double ratio(Line line, String other) {

@@ -1,12 +1,9 @@
 package io.zookit.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class SummaryTableTest {
     private static final List<String> SERVERS = List.of("zookit", "apache", "null");
@@ -21,42 +18,11 @@ class SummaryTableTest {
             table.add(row, "null", result(8_000 * factor, 1, 0.9));
         }
         assertEquals("""
-                | workload | figure | zookit | apache | null | ratio to apache | ratio to null | target |
-                |---|---|---:|---:|---:|---:|---:|---|
-                | get 100 B | op/s | 8,000 | 2,000 | 16,000* | 4.00 | 0.500 |  |
-                |  | CPU us/op | 2.00 | 25.0 | 1.00 | 0.080 | 2.00 |  |
+                | workload | figure | zookit | apache | null | ratio to apache | ratio to null |
+                |---|---|---:|---:|---:|---:|---:|
+                | get 100 B | op/s | 8,000 | 2,000 | 16,000* | 4.00 | 0.500 |
+                |  | CPU us/op | 2.00 | 25.0 | 1.00 | 0.080 | 2.00 |
                 """, table.print());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"200, 900, met", "150, 190, near null", "150, 200, missed"})
-    void aThroughputTargetIsAMinimum(double own, double floor, String verdict) {
-        SummaryRow row = row("sessions");
-        SummaryTable table = new SummaryTable(SERVERS, List.of(row));
-        table.add(row, "zookit", result(own, 1, 0));
-        table.add(row, "apache", result(100, 1, 0));
-        table.add(row, "null", result(floor, 1, 0));
-        assertTrue(table.print().contains("| at least 2.0: " + verdict + " |"), table::print);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"600, 100, met", "700, 600, near null", "700, 500, missed"})
-    void aTimeTargetIsAMaximum(double own, double floor, String verdict) {
-        SummaryRow row = row("restart@3");
-        SummaryTable table = new SummaryTable(SERVERS, List.of(row));
-        table.addMillis(row, "zookit", own);
-        table.addMillis(row, "apache", 1_000);
-        table.addMillis(row, "null", floor);
-        assertTrue(table.print().contains("| at most 0.6: " + verdict + " |"), table::print);
-    }
-
-    @Test
-    void everyTargetBelongsToARowOfTheGroup() {
-        List<SummaryRow> rows = SummaryRow.parseAll("targets");
-        SummaryTable table = new SummaryTable(SERVERS, rows);
-        rows.forEach(row -> SERVERS.forEach(server -> table.add(row, server, result(1, 1, 0))));
-        assertEquals(
-                11, table.print().lines().filter(line -> line.contains("| at ")).count());
     }
 
     @Test
