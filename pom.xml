@@ -51,6 +51,8 @@
         <module>modules/tools/takeover</module>
         <module>modules/tools/launchers</module>
         <module>modules/testing/tck</module>
+        <module>modules/testing/local-server</module>
+        <module>modules/testing/apache-server</module>
         <module>plugins</module>
         <module>assembly</module>
     </modules>
@@ -564,8 +566,8 @@
                         <outputFormat>json</outputFormat>
                         <skipAttach>true</skipAttach>
                         <includeProvidedScope>false</includeProvidedScope>
-                        <!-- Tests for plugin authors; not part of any distribution. -->
-                        <excludeArtifactId>zookit-tck</excludeArtifactId>
+                        <!-- Test support; not part of any distribution. -->
+                        <excludeArtifactId>zookit-tck,zookit-local-server,zookit-apache-server</excludeArtifactId>
                     </configuration>
                 </plugin>
             </plugins>

@@ -75,6 +75,12 @@
             <artifactId>snappy-java</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-apache-server</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

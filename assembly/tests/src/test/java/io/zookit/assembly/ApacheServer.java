@@ -1,20 +1,15 @@
 package io.zookit.assembly;
 
+import io.zookit.apacheserver.ApacheProcess;
 import java.io.File;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A standalone server of Apache ZooKeeper in a process of its own, to compare ours with, or on data of ours. */
+/** A standalone Apache ZooKeeper with the same configuration and process control as {@link Server}. */
 final class ApacheServer implements AutoCloseable {
-    private static final int ANSWER_MILLIS = 1_000;
 
     private final int port;
     private final Running running;
@@ -61,55 +56,18 @@ final class ApacheServer implements AutoCloseable {
         int port = Server.freePort();
         Path file = Server.writeConfiguration(directory, port, configuration);
         Running running = Running.start(directory, Map.of(), command(options, classPath, file));
-        ApacheServer server = new ApacheServer(port, running);
-        server.awaitServing();
-        return server;
+        if (!ApacheProcess.awaitServing(port, running::lives)) {
+            running.close();
+            throw new AssertionError("Apache ZooKeeper does not serve:\n" + running.text());
+        }
+        return new ApacheServer(port, running);
     }
 
-    /**
-     * Returns the command that starts a server.
-     *
-     * @param options Java options, which override the defaults
-     * @param classPath a prefix for the class path of the tests
-     */
+    /** Like {@link ApacheProcess#command}, with TTL znodes enabled. */
     static List<String> command(List<String> options, String classPath, Path configuration) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-Xmx512m",
-                "-XX:TieredStopAtLevel=1",
-                "-Dzookeeper.admin.enableServer=false",
-                "-Dzookeeper.extendedTypesEnabled=true"));
-        command.addAll(options);
-        command.addAll(List.of(
-                "-cp",
-                classPath + System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                configuration.toString()));
-        return command;
-    }
-
-    /** It does not say when it is ready, so it is asked until it answers; a question that comes too early it leaves open. */
-    private void awaitServing() {
-        long deadline = System.nanoTime() + Running.PATIENCE.toNanos();
-        while (System.nanoTime() < deadline && running.lives()) {
-            if (serves()) {
-                return;
-            }
-        }
-        running.close();
-        throw new AssertionError("Apache ZooKeeper does not serve:\n" + running.text());
-    }
-
-    private boolean serves() {
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout(ANSWER_MILLIS);
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return answer.contains("Mode: standalone");
-        } catch (IOException notYet) {
-            return false;
-        }
+        List<String> all = new ArrayList<>(List.of("-Dzookeeper.extendedTypesEnabled=true"));
+        all.addAll(options);
+        return ApacheProcess.command(all, classPath, configuration);
     }
 
     Running process() {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
@@ -40,8 +42,8 @@ class AclTest {
     @BeforeEach
     void start() {
         server = new LocalServer(directory);
-        app = server.connect();
-        other = server.connect();
+        app = Client.connect(ClientOptions.of(server.connectString()));
+        other = Client.connect(ClientOptions.of(server.connectString()));
         app.blocking().authenticate("digest", "app:secret".getBytes(UTF_8));
         other.blocking().authenticate("digest", "other:secret".getBytes(UTF_8));
     }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientEnvironment;
+import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,7 +17,7 @@ class DeadlineTest {
     void anyTimeoutYieldsAValidDeadline(@TempDir Path directory) {
         ClientEnvironment clock;
         try (LocalServer server = new LocalServer(directory);
-                Client client = server.connect()) {
+                Client client = Client.connect(ClientOptions.of(server.connectString()))) {
             clock = client.environment();
         }
         for (long seconds : new long[] {Long.MIN_VALUE, -1, 0}) {

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.recipes.BreakingLink.Loss;
@@ -44,7 +46,7 @@ class EachStepTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         server = new LocalServer(directory);
-        other = server.connect();
+        other = Client.connect(ClientOptions.of(server.connectString()));
     }
 
     @AfterEach

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
@@ -41,7 +42,7 @@ class FaultsTest {
     void start(@TempDir Path directory) throws Exception {
         server = new LocalServer(directory);
         link = new FaultyLink(server.port());
-        other = server.connect();
+        other = Client.connect(ClientOptions.of(server.connectString()));
     }
 
     @AfterEach
@@ -137,7 +138,7 @@ class FaultsTest {
         List<FutureTask<ClientException>> failures = new ArrayList<>();
         for (Consumer<Client> call : calls) {
             FutureTask<ClientException> task = new FutureTask<>(() -> {
-                try (Client client = server.connect()) {
+                try (Client client = Client.connect(ClientOptions.of(server.connectString()))) {
                     ClientException failure = assertThrows(ClientException.class, () -> call.accept(client));
                     client.blocking().sync("/");
                     return failure;
@@ -282,7 +283,7 @@ class FaultsTest {
 
     @Test
     void zeroTimeoutAcquiresAFreeResource() throws Exception {
-        try (Client fresh = server.connect()) {
+        try (Client fresh = Client.connect(ClientOptions.of(server.connectString()))) {
             assertTrue(Lock.exclusive(fresh, "/lock", Duration.ZERO).isPresent());
             WorkQueue queue = new WorkQueue(fresh, "/queue");
             queue.put(new byte[] {1});
@@ -300,7 +301,7 @@ class FaultsTest {
     /** Reason: the recipes create what is missing above their znodes, and there is nothing above this one. */
     @Test
     void missingChrootFailsWithoutRetries() {
-        try (Client below = server.connect("/missing")) {
+        try (Client below = Client.connect(ClientOptions.of(server.connectString() + "/missing"))) {
             ClientException failure = assertThrows(ClientException.class, () -> Group.join(below, "/", "name", "text"));
             assertEquals(ErrorCode.NO_NODE, failure.code());
             assertEquals(Optional.empty(), other.blocking().stat("/missing", null));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
+import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +27,7 @@ class LockNamingTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         server = new LocalServer(directory);
-        client = server.connect();
+        client = Client.connect(ClientOptions.of(server.connectString()));
         client.blocking().create("/lock", null, CreateMode.PERSISTENT);
     }
 

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchType;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ class SubscriptionTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         server = new LocalServer(directory);
-        client = server.connect();
+        client = Client.connect(ClientOptions.of(server.connectString()));
     }
 
     @AfterEach
@@ -105,7 +107,7 @@ class SubscriptionTest {
     /** Reason: no watch tells of it, and the program would go on with what was true when the session ended. */
     @Test
     void sessionExpiryIsReportedOnce() throws Exception {
-        Client ending = server.connect();
+        Client ending = Client.connect(ClientOptions.of(server.connectString()));
         client.blocking().create("/configuration", new byte[0], CreateMode.PERSISTENT);
         Configuration.follow(ending, "/configuration", data -> {}, ends::add);
         ending.close();

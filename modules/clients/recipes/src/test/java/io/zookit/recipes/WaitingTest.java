@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
 import io.zookit.client.WatchType;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import java.nio.file.Path;
@@ -39,8 +41,8 @@ class WaitingTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         server = new LocalServer(directory);
-        client = server.connect();
-        other = server.connect();
+        client = Client.connect(ClientOptions.of(server.connectString()));
+        other = Client.connect(ClientOptions.of(server.connectString()));
     }
 
     @AfterEach
@@ -96,9 +98,9 @@ class WaitingTest {
 
     @Test
     void sessionExpiryEndsTheWaitEvenIfAListenerThrows() throws Exception {
-        Client failing = server.connect(state -> {
+        Client failing = Client.connect(ClientOptions.of(server.connectString()).withStateListener(state -> {
             throw new IllegalStateException("as a listener of a program does at " + state);
-        });
+        }));
         try (Lock lock = Lock.exclusive(other, "/lock")) {
             String place = placeOf("/lock");
             FutureTask<Lock> waiting = begin(() -> Lock.exclusive(failing, "/lock"));

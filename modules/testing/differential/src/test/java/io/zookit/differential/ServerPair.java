@@ -1,7 +1,10 @@
 package io.zookit.differential;
 
+import io.zookit.apacheserver.ApacheProcess;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -22,9 +25,9 @@ final class ServerPair implements AutoCloseable {
 
     private final Path directory;
     private final OwnServer own;
-    private final ApacheServer apache;
+    private final ApacheProcess apache;
 
-    private ServerPair(Path directory, OwnServer own, ApacheServer apache) {
+    private ServerPair(Path directory, OwnServer own, ApacheProcess apache) {
         this.directory = directory;
         this.own = own;
         this.apache = apache;
@@ -36,7 +39,16 @@ final class ServerPair implements AutoCloseable {
     static ServerPair start(boolean extendedTypes) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("zookit-differential-");
         Map<String, String> settings = settings(extendedTypes);
-        ApacheServer apache = ApacheServer.start(directory, settings);
+        StringBuilder lines = new StringBuilder("forceSync=no\n");
+        settings.forEach((key, value) -> lines.append(key + "=" + value + "\n"));
+        ApacheProcess apache = new ApacheProcess(
+                directory.resolve("apache"),
+                1,
+                freePort(),
+                lines.toString(),
+                "-Dfile.encoding=UTF-8",
+                "-Dznode.container.checkIntervalMs=86400000");
+        apache.awaitServing();
         try {
             return new ServerPair(directory, OwnServer.start(directory, settings), apache);
         } catch (RuntimeException | Error failure) {
@@ -74,6 +86,12 @@ final class ServerPair implements AutoCloseable {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.zookit.client.BlockingClient;
 import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.Id;
@@ -47,7 +48,14 @@ class ChildStatsBackupTest {
     private Result backUp(boolean withPlugin) throws IOException {
         Path home = Files.createTempDirectory(directory, "server");
         try (LocalServer server = new LocalServer(
-                        home.resolve("data"), true, Map.of("protocol.keeper.enabled", Boolean.toString(withPlugin)));
+                        home.resolve("data"),
+                        Map.of(
+                                "enforceQuota",
+                                "true",
+                                "extendedTypesEnabled",
+                                "true",
+                                "protocol.keeper.enabled",
+                                Boolean.toString(withPlugin)));
                 Client client = Client.connect(ClientOptions.of(server.connectString() + "/team"))) {
             BlockingClient znodes = client.blocking();
             znodes.createWithParents("/app/null", null, PERSISTENT);

@@ -11,6 +11,7 @@ import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
@@ -54,7 +55,8 @@ class ContinuityTest {
     @BeforeEach
     void start() {
         file = directory.resolve("backup.zkb");
-        server = new LocalServer(directory.resolve("server"), true);
+        server = new LocalServer(
+                directory.resolve("server"), Map.of("enforceQuota", "true", "extendedTypesEnabled", "true"));
         client = Client.connect(ClientOptions.of(server.connectString()));
         znodes = client.blocking();
     }
@@ -268,7 +270,7 @@ class ContinuityTest {
         assertEquals(expected, owners());
         assertEquals(0, znodes.get("/to/container").stat().ephemeralOwner(), "standard reads hide the type");
 
-        try (LocalServer withoutTtl = new LocalServer(directory.resolve("other"))) {
+        try (LocalServer withoutTtl = new LocalServer(directory.resolve("other"), Map.of("enforceQuota", "true"))) {
             assertOne(
                     "restored as persistent znodes, such as /ttl",
                     restore(withoutTtl.connectString(), DEFAULTS).notes());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.wire.ChangesRequest;

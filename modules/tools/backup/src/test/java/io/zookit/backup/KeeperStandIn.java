@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteWriter;
 import java.io.Closeable;

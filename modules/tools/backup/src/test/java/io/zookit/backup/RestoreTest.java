@@ -8,6 +8,7 @@ import io.zookit.client.BlockingClient;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +40,7 @@ class RestoreTest {
     @Test
     void aQueueWhoseQuotaIsUsedUpComesBackWithItsNumbers() throws Exception {
         Path file = directory.resolve("backup");
-        try (LocalServer from = new LocalServer(directory.resolve("from"));
+        try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(from.connectString()))) {
             BlockingClient znodes = client.blocking();
             znodes.create("/queue", null, CreateMode.PERSISTENT);
@@ -55,7 +57,7 @@ class RestoreTest {
             znodes.create("/zookeeper/quota/queue/zookeeper_stats", bytes("count=0,bytes=0"), CreateMode.PERSISTENT);
             new Backup(new Connection(from.connectString(), List.of()), Clock.systemUTC(), SILENT).take("/", file);
         }
-        try (LocalServer to = new LocalServer(directory.resolve("to"));
+        try (LocalServer to = new LocalServer(directory.resolve("to"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(to.connectString()))) {
             RestoreSummary summary = new Restore(new Connection(to.connectString(), List.of()), SILENT)
                     .run(file, new RestoreOptions(null, null, true, false, 1_000));
@@ -75,7 +77,7 @@ class RestoreTest {
     /** Reason: no event tells of it, because this client may not read it. */
     @Test
     void aZnodeThatIsHiddenFromTheBackupIsNotLeftOutInSilence() throws Exception {
-        try (LocalServer from = new LocalServer(directory.resolve("from"));
+        try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(from.connectString()))) {
             client.blocking().create("/a", null, CreateMode.PERSISTENT);
             client.blocking().create("/a/b", null, CreateMode.PERSISTENT);
@@ -104,7 +106,7 @@ class RestoreTest {
     void aLinkInThePlaceOfTheFileIsFollowed() throws Exception {
         Path disk = Files.createDirectories(directory.resolve("disk"));
         Path link = Files.createSymbolicLink(directory.resolve("nightly.zkb"), Path.of("disk/nightly.zkb"));
-        try (LocalServer from = new LocalServer(directory.resolve("from"))) {
+        try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"))) {
             Backup backup = new Backup(new Connection(from.connectString(), List.of()), Clock.systemUTC(), SILENT);
             for (int night = 0; night < 2; night++) {
                 BackupSummary taken = backup.take("/", link);

@@ -8,6 +8,7 @@ import io.zookit.client.BlockingClient;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.subtree.ClientZnodeSession;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;

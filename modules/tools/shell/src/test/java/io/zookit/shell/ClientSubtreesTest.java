@@ -11,6 +11,7 @@ import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;

@@ -9,6 +9,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.WatchType;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.ErrorCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

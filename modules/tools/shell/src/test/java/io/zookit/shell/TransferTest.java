@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.client.BlockingClient;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.Id;

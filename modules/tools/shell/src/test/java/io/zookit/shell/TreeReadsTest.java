@@ -15,6 +15,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;

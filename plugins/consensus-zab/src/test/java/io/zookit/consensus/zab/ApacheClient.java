@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.apacheserver.ApacheProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +19,9 @@ final class ApacheClient implements AutoCloseable {
     private final ZooKeeperAdmin client;
     private String refusal = "none";
 
-    ApacheClient(ApacheServer server) {
+    ApacheClient(ApacheProcess server) {
         try {
-            client = new ZooKeeperAdmin(server.clientAddress(), SESSION_TIMEOUT_MILLIS, event -> {});
+            client = new ZooKeeperAdmin(server.connectString(), SESSION_TIMEOUT_MILLIS, event -> {});
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,52 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.spi.PeerSockets;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.Role;
-import io.zookit.storage.memory.MemoryStorageProvider;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** One of our servers among real Apache ZooKeeper servers. */
 @Timeout(300)
-class ApacheEnsembleIT {
-    @TempDir
-    private Path directory;
-
-    private final MemoryStorageProvider memory = new MemoryStorageProvider();
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private int[] ports;
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < 9; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        ports = sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-    }
-
-    @AfterEach
-    void closeAll() throws Exception {
-        for (int i = open.size() - 1; i >= 0; i--) {
-            open.get(i).close();
-        }
+class ApacheEnsembleIT extends MixedEnsembleFixture {
+    ApacheEnsembleIT() {
+        super(/* reconfigEnabled= */ false);
     }
 
     private String members(String... roles) {
@@ -60,66 +26,11 @@ class ApacheEnsembleIT {
         return lines.toString();
     }
 
-    private ApacheServer apache(long id, String members) {
-        ApacheServer server =
-                new ApacheServer(directory.resolve("apache-" + id), id, ports[3 * ((int) id - 1) + 2], members);
-        open.add(server);
-        return server;
-    }
-
-    private ApacheClient client(ApacheServer server) {
-        ApacheClient client = new ApacheClient(server);
-        open.add(client);
-        return client;
-    }
-
-    private TinyServer ours(long id, String members) {
-        ServerSurroundings surroundings = new ServerSurroundings(
-                Path.of("server-" + id),
-                Map.of(
-                        "members", members,
-                        "serverId", String.valueOf(id),
-                        "tickTime", "200",
-                        "initLimit", "50",
-                        "syncLimit", "15"));
-        TinyServer server = new TinyServer(memory.create(surroundings), surroundings, PeerSockets.plain());
-        open.add(server);
-        server.start();
-        return server;
-    }
-
-    private void awaitRole(TinyServer server, Role role) {
-        Waiting.until(
-                () -> server.role() == role, () -> "our server, " + server.role() + ", is " + role + "\n" + outputs());
-    }
-
-    private void awaitHas(TinyServer server, String path) {
-        Waiting.until(
-                () -> server.has(path),
-                () -> path + " has reached our server, " + server.role() + " " + server.stopReason() + "\n"
-                        + outputs());
-    }
-
-    private String outputs() {
-        StringBuilder text = new StringBuilder();
-        for (int id = 1; id <= 3; id++) {
-            Path output = directory.resolve("apache-" + id).resolve("output.txt");
-            if (Files.exists(output)) {
-                try {
-                    text.append("---- ").append(id).append('\n').append(Files.readString(output));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-        }
-        return text.toString();
-    }
-
     @Test
     void zookitFollowsApacheAndItsAcknowledgementsCount() {
         String members = members("participant", "participant", "participant");
-        ApacheServer first = apache(1, members);
-        ApacheServer second = apache(2, members);
+        ApacheProcess first = apache(1, members);
+        ApacheProcess second = apache(2, members);
         ApacheClient ofSecond = client(second);
         ofSecond.create("/before");
 
@@ -144,7 +55,7 @@ class ApacheEnsembleIT {
     void zookitObservesAnApacheEnsemble() {
         String members = members("participant", "participant", "observer");
         apache(1, members);
-        ApacheServer second = apache(2, members);
+        ApacheProcess second = apache(2, members);
         ApacheClient client = client(second);
         client.create("/before");
 
@@ -164,7 +75,7 @@ class ApacheEnsembleIT {
     void restartedZookitMemberSyncsOnlyMissedTransactions() {
         String members = members("participant", "participant", "participant");
         apache(1, members);
-        ApacheServer second = apache(2, members);
+        ApacheProcess second = apache(2, members);
         ApacheClient client = client(second);
         client.create("/before");
         TinyServer ours = ours(3, members);
@@ -186,7 +97,7 @@ class ApacheEnsembleIT {
         String members = members("participant", "participant", "participant");
         // Ours has the greater id, and no server has anything yet.
         TinyServer ours = ours(3, members);
-        ApacheServer first = apache(1, members);
+        ApacheProcess first = apache(1, members);
         awaitRole(ours, Role.LEADING);
         ApacheClient client = client(first);
         client.create("/from-their-client");
@@ -194,7 +105,7 @@ class ApacheEnsembleIT {
         assertTrue(ours.create("/from-us"));
         client.awaitExists("/from-us");
 
-        ApacheServer second = apache(2, members);
+        ApacheProcess second = apache(2, members);
         ApacheClient ofSecond = client(second);
         ofSecond.awaitExists("/from-us");
         ofSecond.create("/from-the-late-one");
@@ -212,7 +123,7 @@ class ApacheEnsembleIT {
     void emptyApacheServerSyncsFromAZookitSnapshotAndLog() {
         String members = members("participant", "participant", "participant");
         TinyServer ours = ours(3, members);
-        ApacheServer first = apache(1, members);
+        ApacheProcess first = apache(1, members);
         awaitRole(ours, Role.LEADING);
         ApacheClient client = client(first);
         client.create("/before");
@@ -236,7 +147,7 @@ class ApacheEnsembleIT {
         String members = members("participant", "participant", "participant");
         TinyServer ours = ours(3, members);
         apache(1, members);
-        ApacheServer second = apache(2, members);
+        ApacheProcess second = apache(2, members);
         awaitRole(ours, Role.LEADING);
         ApacheClient client = client(second);
         client.create("/under-us");

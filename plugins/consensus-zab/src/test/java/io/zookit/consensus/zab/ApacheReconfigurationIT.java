@@ -3,54 +3,21 @@ package io.zookit.consensus.zab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.zookit.spi.PeerSockets;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Role;
-import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.zab.Membership;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Ensembles of ours and of real Apache ZooKeeper servers that change their members while they run. */
 @Timeout(300)
-class ApacheReconfigurationIT {
-    @TempDir
-    private Path directory;
-
-    private final MemoryStorageProvider memory = new MemoryStorageProvider();
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private int[] ports;
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < 12; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        ports = sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-    }
-
-    @AfterEach
-    void closeAll() throws Exception {
-        for (int i = open.size() - 1; i >= 0; i--) {
-            open.get(i).close();
-        }
+class ApacheReconfigurationIT extends MixedEnsembleFixture {
+    ApacheReconfigurationIT() {
+        super(/* reconfigEnabled= */ true);
     }
 
     /** A line as requests and {@code /zookeeper/config} have it. */
@@ -65,50 +32,6 @@ class ApacheReconfigurationIT {
             lines.append(line(id, "participant")).append('\n');
         }
         return lines.toString();
-    }
-
-    private ApacheServer apache(int id, String members) {
-        ApacheServer server = new ApacheServer(
-                directory.resolve("apache-" + id),
-                id,
-                ports[3 * id - 1],
-                members + "reconfigEnabled=true\nskipACL=yes\n");
-        open.add(server);
-        return server;
-    }
-
-    private ApacheClient client(ApacheServer server) {
-        ApacheClient client = new ApacheClient(server);
-        open.add(client);
-        return client;
-    }
-
-    private TinyServer ours(int id, String members) {
-        ServerSurroundings surroundings = new ServerSurroundings(
-                Path.of("server-" + id),
-                Map.of(
-                        "members", members,
-                        "serverId", String.valueOf(id),
-                        "tickTime", "200",
-                        "initLimit", "50",
-                        "syncLimit", "15",
-                        "reconfigEnabled", "true"));
-        TinyServer server = new TinyServer(memory.create(surroundings), surroundings, PeerSockets.plain());
-        open.add(server);
-        server.start();
-        return server;
-    }
-
-    private void awaitRole(TinyServer server, Role role) {
-        Waiting.until(
-                () -> server.role() == role,
-                () -> "ours, " + server.role() + ", is " + role + " among " + server.members());
-    }
-
-    private void awaitHas(TinyServer server, String path) {
-        Waiting.until(
-                () -> server.has(path),
-                () -> path + " has reached ours, " + server.role() + " among " + server.members());
     }
 
     private static void awaitVoters(TinyServer server, Set<Long> voters) {
@@ -127,8 +50,8 @@ class ApacheReconfigurationIT {
 
     @Test
     void apacheAddsAndRemovesAZookitVoter() {
-        ApacheServer first = apache(1, voters(1, 2));
-        ApacheServer second = apache(2, voters(1, 2));
+        ApacheProcess first = apache(1, voters(1, 2));
+        ApacheProcess second = apache(2, voters(1, 2));
         ApacheClient client = client(second);
         client.create("/before");
 
@@ -159,12 +82,12 @@ class ApacheReconfigurationIT {
     void zookitAddsAndRemovesApacheMembersAndHandsOverWhenRemoved() {
         // Ours has the greater id, and no server has anything yet.
         TinyServer ours = ours(4, voters(1, 4));
-        ApacheServer first = apache(1, voters(1, 4));
+        ApacheProcess first = apache(1, voters(1, 4));
         awaitRole(ours, Role.LEADING);
         ApacheClient client = client(first);
         client.create("/before");
 
-        ApacheServer second = apache(2, voters(1, 2, 4));
+        ApacheProcess second = apache(2, voters(1, 2, 4));
         change(ours, line(2, "observer"), null);
         ApacheClient ofSecond = client(second);
         ofSecond.awaitExists("/before");

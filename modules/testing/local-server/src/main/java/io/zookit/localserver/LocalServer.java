@@ -1,23 +1,22 @@
-package io.zookit.shell;
+package io.zookit.localserver;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.ZookitServer;
+import io.zookit.status.FourLetterClient;
 import java.io.IOException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
 /** A server in this process, with its data in memory. */
-final class LocalServer implements AutoCloseable {
+public final class LocalServer implements AutoCloseable {
     private final ZookitServer server;
 
-    LocalServer(Path directory) {
+    public LocalServer(Path directory) {
         this(directory, Map.of());
     }
 
-    LocalServer(Path directory, Map<String, String> settings) {
+    public LocalServer(Path directory, Map<String, String> settings) {
         var config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
@@ -29,17 +28,18 @@ final class LocalServer implements AutoCloseable {
         server = ZookitServer.start(config.build(), PluginSource.services(LocalServer.class.getClassLoader()));
     }
 
-    String connectString() {
-        return "127.0.0.1:" + server.clientAddress().getPort();
+    public String connectString() {
+        return "127.0.0.1:" + port();
+    }
+
+    public int port() {
+        return server.clientAddress().getPort();
     }
 
     /** Returns the number of requests that the server has received. */
-    long requests() throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", server.clientAddress().getPort())) {
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            String text = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            return Long.parseLong(text.replaceAll("(?s).*Received: (\\d+).*", "$1"));
-        }
+    public long requests() throws IOException {
+        return Long.parseLong(
+                FourLetterClient.send("127.0.0.1", port(), "srvr").replaceAll("(?s).*Received: (\\d+).*", "$1"));
     }
 
     @Override
