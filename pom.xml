@@ -460,7 +460,6 @@
                         </compilerArgs>
                     </configuration>
                     <executions>
-                        <!-- Error Prone and NullAway check production code; tests are checked only by -Xlint. -->
                         <execution>
                             <id>default-compile</id>
                             <configuration>
@@ -468,23 +467,7 @@
                                     <!-- Compiles string concatenation to StringBuilder calls: linking invokedynamic call sites would
                                          add 30 ms to startup. -->
                                     <arg>-XDstringConcat=inline</arg>
-                                    <arg>-XDcompilePolicy=simple</arg>
-                                    <arg>--should-stop=ifError=FLOW</arg>
-                                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF</arg>
                                 </compilerArgs>
-                                <annotationProcessorPaths>
-                                    <path>
-                                        <groupId>com.google.errorprone</groupId>
-                                        <artifactId>error_prone_core</artifactId>
-                                        <version>${errorprone.version}</version>
-                                    </path>
-                                    <path>
-                                        <groupId>com.uber.nullaway</groupId>
-                                        <artifactId>nullaway</artifactId>
-                                        <version>${nullaway.version}</version>
-                                    </path>
-                                </annotationProcessorPaths>
                             </configuration>
                         </execution>
                     </executions>
@@ -511,6 +494,7 @@
                     <configuration>
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
+                        <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
                         <includes>
                             <include>${zookit.includedITs}</include>
                         </includes>
@@ -614,10 +598,10 @@
                 <version>2.46.1</version>
                 <configuration>
                     <java>
+                        <!-- Also sorts the imports and removes unused ones. -->
                         <palantirJavaFormat>
                             <version>${palantir-java-format.version}</version>
                         </palantirJavaFormat>
-                        <removeUnusedImports/>
                         <trimTrailingWhitespace/>
                         <endWithNewline/>
                     </java>
@@ -675,12 +659,18 @@
                     KeyMatrixTest, KeyFormsTest, netty/SecureConnectionTest, UnixSocketTest,
                     StorageFilesTest, StorageFilesContractTest,
                     EnsembleOnDiskTest, SecureLinksTest,
-                    server/LocalSessionsTest, BlockingPluginsTest, SettingFilesTest, RecoveryModelTest
+                    server/LocalSessionsTest, BlockingPluginsTest, SettingFilesTest, RecoveryModelTest,
+                    FailoverSimulationTest, zab/ClusterTest, EnsembleInMemoryTest, KeeperEnsembleTest,
+                    junit/FaultsTest, EnsembleLifecycleTest, SettingWordsTest, CoverageFuzzTest, LiveServerFuzzTest,
+                    TreeLoaderTest, DeepTreeTest, mapdb/CrashTest, StorageContractsTest, cli/HistoryTest, BackupCaptureTest,
+                    PluginDirectoriesTest, NioTransportTest, client/SecureConnectionTest, LocalIssuerTest
                 </zookit.excludedTests>
                 <!-- Any other integration test runs only in the full tier. -->
                 <zookit.includedITs>
-                    PackagingIT, LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT
+                    LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT
                 </zookit.includedITs>
+                <!-- The JIT level of the simulator and the fuzzers. Only long runs repay the optimizing compiler. -->
+                <zookit.jitLevel>1</zookit.jitLevel>
                 <zookit.sim.seeds>5</zookit.sim.seeds>
                 <zookit.sim.fresh>false</zookit.sim.fresh>
                 <zookit.explore.states>20000</zookit.explore.states>
@@ -690,12 +680,13 @@
                 <zookit.differential.together>false</zookit.differential.together>
             </properties>
         </profile>
-        <!-- mvn verify -Pfull: all tests. -->
+        <!-- mvn verify -Pfull: all tests and checks. -->
         <profile>
             <id>full</id>
             <properties>
                 <zookit.excludedTests>**/*$*</zookit.excludedTests>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
+                <zookit.jitLevel>4</zookit.jitLevel>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
                 <zookit.sim.fresh>false</zookit.sim.fresh>
                 <zookit.explore.states>20000</zookit.explore.states>
@@ -704,6 +695,66 @@
                 <zookit.differential.operations>10000</zookit.differential.operations>
                 <zookit.differential.together>false</zookit.differential.together>
             </properties>
+            <build>
+                <plugins>
+                    <!-- Forces compilation, because Error Prone would not see classes that another tier has compiled. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-clean-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>recompile</id>
+                                <phase>initialize</phase>
+                                <goals>
+                                    <goal>clean</goal>
+                                </goals>
+                                <configuration>
+                                    <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                                    <filesets>
+                                        <fileset>
+                                            <directory>${project.build.outputDirectory}</directory>
+                                        </fileset>
+                                    </filesets>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+                <pluginManagement>
+                    <plugins>
+                        <!-- Error Prone and NullAway check production code. They take longer than the compilation itself. -->
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>default-compile</id>
+                                    <configuration>
+                                        <compilerArgs combine.children="append">
+                                            <arg>-XDcompilePolicy=simple</arg>
+                                            <arg>--should-stop=ifError=FLOW</arg>
+                                            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF</arg>
+                                        </compilerArgs>
+                                        <annotationProcessorPaths>
+                                            <path>
+                                                <groupId>com.google.errorprone</groupId>
+                                                <artifactId>error_prone_core</artifactId>
+                                                <version>${errorprone.version}</version>
+                                            </path>
+                                            <path>
+                                                <groupId>com.uber.nullaway</groupId>
+                                                <artifactId>nullaway</artifactId>
+                                                <version>${nullaway.version}</version>
+                                            </path>
+                                        </annotationProcessorPaths>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
         <!-- mvn verify -Psoak: all tests, with more iterations and fresh seeds. assembly/tests has further properties. -->
         <profile>
@@ -711,6 +762,7 @@
             <properties>
                 <zookit.excludedTests>**/*$*</zookit.excludedTests>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
+                <zookit.jitLevel>4</zookit.jitLevel>
                 <zookit.sim.seeds>1500</zookit.sim.seeds>
                 <zookit.sim.fresh>true</zookit.sim.fresh>
                 <zookit.explore.states>60000</zookit.explore.states>
@@ -744,7 +796,7 @@
                         <version>3.11.2</version>
                         <configuration>
                             <quiet>true</quiet>
-                            <!-- Error Prone already checks the comments in every build. -->
+                            <!-- Error Prone already checks the comments in the full tier. -->
                             <doclint>none</doclint>
                             <notimestamp>true</notimestamp>
                             <detectOfflineLinks>false</detectOfflineLinks>

@@ -110,14 +110,14 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Fuzzing is CPU-bound, so it runs with the optimizing JIT compiler. -->
-                    <argLine>-Xmx1g -XX:+UseSerialGC</argLine>
+                    <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${zookit.jitLevel}</argLine>
                     <systemPropertyVariables>
                         <fuzz.executions>${fuzz.executions}</fuzz.executions>
                         <fuzz.frames>${fuzz.frames}</fuzz.frames>
                     </systemPropertyVariables>
                     <excludes>
                         <exclude>**/CoverageFuzzTest.java</exclude>
+                        <exclude>${zookit.excludedTests}</exclude>
                     </excludes>
                 </configuration>
                 <executions>
@@ -132,7 +132,9 @@
                             <includes>
                                 <include>**/CoverageFuzzTest.java</include>
                             </includes>
-                            <excludes combine.self="override"/>
+                            <excludes combine.self="override">
+                                <exclude>${zookit.excludedTests}</exclude>
+                            </excludes>
                         </configuration>
                     </execution>
                 </executions>

@@ -109,8 +109,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- The simulation is CPU-bound, so it runs with the optimizing JIT compiler. -->
-                    <argLine>-Xmx1g -XX:+UseSerialGC</argLine>
+                    <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${zookit.jitLevel}</argLine>
                     <systemPropertyVariables>
                         <zookit.sim.seeds>${zookit.sim.seeds}</zookit.sim.seeds>
                         <zookit.sim.fresh>${zookit.sim.fresh}</zookit.sim.fresh>

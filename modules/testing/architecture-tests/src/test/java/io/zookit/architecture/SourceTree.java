@@ -73,8 +73,13 @@ final class SourceTree {
 
     /** All production classes. */
     JavaClasses classes() {
-        return new ClassFileImporter()
-                .importPaths(parts.stream().map(SourceModule::classes).toList());
+        return Imported.CLASSES;
+    }
+
+    /** Imports the classes once for all rules, because that takes most of their time. */
+    private static final class Imported {
+        static final JavaClasses CLASSES = new ClassFileImporter()
+                .importPaths(here().parts.stream().map(SourceModule::classes).toList());
     }
 
     /** The packages of some parts, as ArchUnit writes them. */
