@@ -111,7 +111,7 @@ class AdminIT {
     }
 
     @Test
-    void aServerWhosePortForCommandsIsTakenServesClientsAndOpensItLater() throws Exception {
+    void serverServesClientsWhileItsAdminPortIsInUseAndOpensItLater() throws Exception {
         ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         try (Server server = Server.start(Distribution.built(), directory, "admin.serverPort=" + taken.getLocalPort());
                 Client client = Client.connect(server)) {

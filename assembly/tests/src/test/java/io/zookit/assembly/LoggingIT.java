@@ -96,7 +96,7 @@ class LoggingIT {
     }
 
     @Test
-    void theThresholdCountsInAFileThatPeopleHaveAndInOurs() throws Exception {
+    void thresholdAppliesToCustomAndShippedFiles() throws Exception {
         String pattern = "<encoder><pattern>%p %m%n</pattern></encoder>";
         Files.writeString(directory.resolve("logback.xml"), configuration("ERROR", pattern));
         assertSilent(Map.of());

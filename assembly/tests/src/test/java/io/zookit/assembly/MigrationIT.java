@@ -29,7 +29,7 @@ class MigrationIT {
     private final Map<Integer, String> storages = new HashMap<>();
 
     @Test
-    void aRollingRestartLeadsFromApachesServersToOursAndBack() throws Exception {
+    void rollingRestartMigratesFromApacheAndBack() throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)
                         .with("snapCount=1000")
                         .startAll()

@@ -85,7 +85,7 @@ class MonitoringIT {
     }
 
     @Test
-    void aServerWhosePortForMetricsIsTakenServesClients() throws Exception {
+    void serverServesClientsWhileItsMetricsPortIsInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Server server = Server.start(Distribution.built(), directory, metricsOn(taken.getLocalPort()));
                 Client client = Client.connect(server)) {

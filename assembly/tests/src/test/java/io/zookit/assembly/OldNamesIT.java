@@ -164,7 +164,7 @@ class OldNamesIT {
     }
 
     @Test
-    void dataIsNotTakenFromARunningServer() throws Exception {
+    void dataOfARunningServerIsRefused() throws Exception {
         try (Server server = Server.start(DISTRIBUTION, directory)) {
             String refused =
                     script(1, "zkServer-initialize.sh", "--force", "--configfile", directory.resolve("zoo.cfg"));

@@ -18,7 +18,7 @@ class RefusalIT {
     Path directory = Path.of("");
 
     @Test
-    void dataOfApacheZooKeeperIsNeverTakenForAnEmptyDirectory() throws Exception {
+    void apacheDataIsNeverMistakenForAnEmptyDirectory() throws Exception {
         Path theirs = Files.createDirectories(directory.resolve("data/version-2"));
         Files.write(theirs.resolve("log.1"), new byte[] {'Z', 'K', 'L', 'G'});
         // What the first refusal leaves behind must not be taken for data of ours by the second.
@@ -81,7 +81,7 @@ class RefusalIT {
 
     /** The name service may come up later than the server: systemd's unit starts it again after exit code 1, and not after 2. */
     @Test
-    void aHostNameThatIsNotKnownYetIsNoWrongConfiguration() throws Exception {
+    void unresolvedHostNameIsNotAConfigurationError() throws Exception {
         try (Running server = Server.refused(distribution, directory, "clientPortAddress=zk1.invalid")) {
             assertEquals(1, server.exitCode(), server.text());
             assertTrue(server.text().contains("the host name zk1.invalid cannot be resolved"), server.text());

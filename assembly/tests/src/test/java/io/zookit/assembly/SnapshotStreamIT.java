@@ -76,7 +76,7 @@ class SnapshotStreamIT {
     }
 
     @Test
-    void apachesServerBeginsWithTheStreamOfOurs() throws Exception {
+    void apacheStartsFromAZookitSnapshotStream() throws Exception {
         int port = Server.freePort();
         Map<String, String> written;
         Path data = directory.resolve("apache/data/version-2");

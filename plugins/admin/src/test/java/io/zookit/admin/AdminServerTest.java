@@ -57,7 +57,7 @@ class AdminServerTest extends ManagementContract {
     }
 
     @Test
-    void aPortThatIsTakenIsNoFailure() throws IOException {
+    void portInUseIsNotFatal() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ManagementPlugin plugin =
                     PluginUnderTest.create(provider(), Map.of("port", Integer.toString(taken.getLocalPort())));

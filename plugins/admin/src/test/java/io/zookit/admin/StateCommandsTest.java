@@ -166,7 +166,7 @@ class StateCommandsTest {
     }
 
     @Test
-    void withoutAStreamItIsOnlyTaken() throws IOException {
+    void snapshotWithoutStreamingIsOnlyWritten() throws IOException {
         HttpAnswer answer = send("GET", "snapshot", "ip", Map.of("streaming", "false"), new byte[0]);
         assertTrue(answer.headers().containsKey("snapshot_size"), answer::toString);
         assertEquals(

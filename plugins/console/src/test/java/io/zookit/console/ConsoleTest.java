@@ -194,7 +194,7 @@ class ConsoleTest {
     }
 
     @Test
-    void childrenComeInPagesByName() {
+    void childrenArePagedByName() {
         create("/list", "");
         for (int i = 9; i >= 0; i--) {
             create("/list/n" + i, "");
@@ -235,7 +235,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aSearchGoesOnUntilItHasSeenEverything() {
+    void searchContinuesUntilItHasVisitedEverything() {
         create("/shop", "");
         create("/shop/orders", "Anna &amp; Bob");
         create("/shop/orders/Order.json", "{\"who\": \"anna\"}");

@@ -184,7 +184,7 @@ class LoginTest {
     }
 
     @Test
-    void aServerThatTakesNoClientsIsNoFailure() {
+    void serverThatAcceptsNoClientsIsNotAFailure() {
         Browser guest = browser(Browser.HERE);
         assertEquals(503, guest.get("/console/api/znode", "path", "/").status());
         assertEquals(503, guest.get("/console/api/sessions").status());

@@ -308,7 +308,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void credentialsComeFirstOnEveryConnection() {
+    void credentialsAreSentFirstOnEveryConnection() {
         Call<Boolean> accepted = new Call<>(
                 OpCode.AUTH, "", new byte[0], body -> true, new CompletableFuture<>(), new OutstandingBytesLimit(1));
         session.authenticate("digest", new byte[] {1}, accepted, 0);

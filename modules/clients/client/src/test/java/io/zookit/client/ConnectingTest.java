@@ -56,7 +56,7 @@ class ConnectingTest {
 
     /** The same port at two addresses: the second begins to serve when the name has moved there. */
     @Test
-    void aNameIsLookedUpAnewForEachConnection() throws Exception {
+    void hostNameIsResolvedForEachConnection() throws Exception {
         InetAddress here = InetAddress.getByAddress("zk.invalid", new byte[] {127, 0, 0, 1});
         InetAddress there = InetAddress.getByAddress("zk.invalid", new byte[] {127, 0, 0, 2});
         AtomicReference<InetAddress> current = new AtomicReference<>(here);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerListTest {
     @Test
-    void serversAreNamedAsPeopleWriteThem() {
+    void commonFormsOfServerAddressesAreAccepted() {
         ServerList list = parse(" a:1 , b, [::1]:3,::2 ,10.0.0.1:4/app/x");
         assertEquals(
                 Set.of(

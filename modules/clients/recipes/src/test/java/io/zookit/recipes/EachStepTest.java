@@ -225,7 +225,7 @@ class EachStepTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST", "ANSWER"})
-    void aMemberComesAndGoes(Loss loss) throws Exception {
+    void memberJoinsAndLeaves(Loss loss) throws Exception {
         breakEachStep(
                 loss,
                 (client, path) -> {

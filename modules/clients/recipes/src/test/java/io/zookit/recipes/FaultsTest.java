@@ -53,7 +53,7 @@ class FaultsTest {
     }
 
     @Test
-    void anItemThatWasGivenBackIsNotTakenFromItsNextConsumer() throws Exception {
+    void returnedItemStaysWithItsNextConsumer() throws Exception {
         WorkQueue queue = new WorkQueue(other, "/queue");
         queue.put(new byte[] {1});
         WorkQueue.Item item = new WorkQueue(link.client(), "/queue").take();
@@ -176,7 +176,7 @@ class FaultsTest {
     }
 
     @Test
-    void aNameThatWasGivenUpIsNotTakenFromItsNextMember() throws Exception {
+    void releasedNameStaysWithItsNextMember() throws Exception {
         Group.Member member = Group.join(link.client(), "/group", "name", "one").orElseThrow();
         link.loseTheAnswerTo(OpCode.DELETE);
         member.close();

@@ -285,7 +285,7 @@ class ConfigTest {
     }
 
     @Test
-    void aPluginsAliasIsNoUnusedKey() {
+    void pluginAliasIsNotReportedAsUnused() {
         Config config = parse(BASE + "forceSync=no\nnio.numWorkerThreads=16\nmyOwnKey=1\n");
         assertEquals(List.of(), config.unusedKeys(Set.of("forceSync", "nio.numWorkerThreads", "myOwnKey")));
     }

@@ -87,7 +87,7 @@ class EffectiveValueTest {
     }
 
     @Test
-    void aPropertyThatIsNoNumberCountsAsIfItWereNotWritten() {
+    void nonNumericPropertyIsTreatedAsUnset() {
         assertEquals("65536", meaning("preAllocSize", "64M"));
         assertEquals(
                 List.of(
@@ -137,7 +137,7 @@ class EffectiveValueTest {
     }
 
     @Test
-    void aSmallLimitOfPacketsIsTaken() {
+    void smallPacketLimitIsAccepted() {
         Config config = Config.parse("zoo.cfg", "dataDir=/data\nclientPort=2181\n", Map.of("jute.maxbuffer", "100"));
         assertEquals(100, config.juteMaxBufferBytes());
         assertEquals(List.of(), config.problems());

@@ -77,7 +77,7 @@ class KeyCatalogueTest {
     }
 
     @Test
-    void aKeyIsOursOrOneThatApacheZooKeeperHas() {
+    void everyKeyBelongsToZookitOrToApache() {
         Set<String> theirs = new TreeSet<>();
         for (List<String> names : List.of(ApacheNames.PREFIXED, ApacheNames.FILE, ApacheNames.BARE)) {
             for (String name : names) {

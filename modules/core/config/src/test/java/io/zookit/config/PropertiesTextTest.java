@@ -53,7 +53,7 @@ class PropertiesTextTest {
     }
 
     @Test
-    void reportsAMalformedUnicodeEscapeAndGoesOn() {
+    void reportsAMalformedUnicodeEscapeAndContinues() {
         assertEquals(List.of(entry("b", "1", 2)), read("a=C:\\users\nb=1"));
         assertEquals(
                 List.of(

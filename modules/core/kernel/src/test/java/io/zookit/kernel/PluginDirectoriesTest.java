@@ -331,7 +331,7 @@ class PluginDirectoriesTest {
     }
 
     @Test
-    void jarsInTheWrongPlaceAreNamed() throws IOException {
+    void misplacedJarsAreReported() throws IOException {
         Files.move(jar("storage-mapdb/a.jar"), jar("mapdb.jar"));
         assertEquals(
                 List.of(

@@ -346,7 +346,7 @@ class PluginsTest {
     }
 
     @Test
-    void numberedKeysComeAsTheLinesOfTheirFamily() {
+    void numberedKeysAreJoinedIntoLines() {
         Setting servers = new Setting("members", null, "d", List.of("server.N"));
         Disk numbered = new Disk("other", servers);
         Config ensemble = config(

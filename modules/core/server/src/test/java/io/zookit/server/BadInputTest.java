@@ -100,7 +100,7 @@ class BadInputTest {
     }
 
     @Test
-    void aBodyThatCannotBeDecodedIsAnErrorAndTheConnectionGoesOn() {
+    void undecodableBodyFailsWithoutClosingTheConnection() {
         try (RawClient client = RawClient.open(server.address())) {
             assertEquals(
                     ErrorCode.MARSHALLING_ERROR.code(),

@@ -29,7 +29,7 @@ class DataDirectoriesTest {
     }
 
     @Test
-    void anEmptyMountPointIsNoNewServer() throws IOException {
+    void emptyMountPointIsNotMistakenForANewServer() throws IOException {
         assertRefused(config().build());
         for (String name : List.of("lost+found", "logs", ".snapshot")) {
             Files.createDirectory(volume.resolve(name));

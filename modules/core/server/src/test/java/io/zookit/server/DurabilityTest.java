@@ -95,7 +95,7 @@ class DurabilityTest {
     }
 
     @Test
-    void snapshotsAreTakenWhileWritesGoOnAndGiveTheSameStateBack() throws IOException {
+    void snapshotsDuringWritesRestoreTheSameState() throws IOException {
         int writes = 3_000;
         try (TestServer server = start("snapCount", "500");
                 RawClient client = RawClient.open(server.address())) {
@@ -224,7 +224,7 @@ class DurabilityTest {
     }
 
     @Test
-    void aDirectoryWithApachesDataAndNoneOfOursIsRefused() throws IOException {
+    void directoryWithOnlyApacheDataIsRejected() throws IOException {
         Path foreign = Files.createDirectories(directory.resolve("version-2"));
         Files.writeString(foreign.resolve("log.1"), "ZKLG", StandardCharsets.US_ASCII);
         DataDirectoryException refusal = assertThrows(

@@ -175,7 +175,7 @@ class EnsembleTest {
     }
 
     @Test
-    void whenTheLeaderStopsAnotherLeadsAndSessionsGoOn() {
+    void sessionsSurviveALeaderChange() {
         try (TestEnsemble ensemble = TestEnsemble.start(directory, 3)) {
             int leader = ensemble.leader();
             int follower = ensemble.follower();

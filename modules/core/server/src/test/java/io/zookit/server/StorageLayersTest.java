@@ -78,7 +78,7 @@ class StorageLayersTest {
     }
 
     @Test
-    void anOwnerWithoutDataGivesWay() {
+    void ownerWithoutDataIsReplaced() {
         Remote remote = new Remote();
         start("remote", "", remote).close();
         assertEquals(0, create(start("mapdb", "", remote)));

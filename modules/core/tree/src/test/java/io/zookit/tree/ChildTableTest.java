@@ -156,7 +156,7 @@ class ChildTableTest {
     }
 
     @Test
-    void aWalkMeetsEveryChildThatIsThereAllTheTimeWhileOthersComeAndGo() {
+    void walkVisitsEveryStableChildDuringCreatesAndDeletes() {
         Random random = new Random(5);
         for (int round = 0; round < 10; round++) {
             String prefix = "round-" + round + "-";

@@ -115,7 +115,7 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void aDirectoryThatHasGoneAndComesAgainIsTheNewOne() {
+    void recreatedDirectoryReplacesTheDeletedOne() {
         apply(1, create("/a", 1));
         apply(2, create("/a/b", 1));
         apply(3, create("/a/b/c", 1));

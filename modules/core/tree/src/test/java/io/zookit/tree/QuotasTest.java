@@ -169,7 +169,7 @@ class QuotasTest extends DataTreeFixture {
     }
 
     @Test
-    void aLoadedTreeMeasuresItsQuotasAnew() {
+    void loadedTreeRecomputesItsQuotaUsage() {
         TreeLoader loader = tree.startLoad();
         PersistedStat stat = new PersistedStat(1, 1, 1, 1, 0, 0, 0, 0, 1);
         for (String path : List.of("/", "/zookeeper", "/zookeeper/quota", A, "/a", "/a/b")) {

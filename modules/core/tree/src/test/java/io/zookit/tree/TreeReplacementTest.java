@@ -146,7 +146,7 @@ class TreeReplacementTest {
     }
 
     @Test
-    void theNextSequentialZnodeGoesOnFromTheLastOne() {
+    void sequenceNumbersContinueFromTheLastOne() {
         Server wanted = new Server();
         wanted.change(0, create("/queue", OpCode.CREATE, false));
         for (int i = 0; i < 40; i++) {

@@ -87,7 +87,7 @@ class PluginPortTest {
     }
 
     @Test
-    void aPortWhoseKeysComeLaterOpensThen(@TempDir Path directory) throws Exception {
+    void portOpensOnceItsKeysExist(@TempDir Path directory) throws Exception {
         X509Bundle own = new CertificateBuilder()
                 .ecp256()
                 .subject("CN=server")

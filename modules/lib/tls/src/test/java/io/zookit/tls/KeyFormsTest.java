@@ -242,7 +242,7 @@ class KeyFormsTest {
     }
 
     @Test
-    void aPrivateKeyWithoutItsLastLineIsNoMissingKey() throws Exception {
+    void truncatedPrivateKeyIsNotReportedAsMissing() throws Exception {
         String key = server.getPrivateKeyPEM().replace("-----END PRIVATE KEY-----", "");
         String keys = file("cut.pem", server.getCertificatePathPEM(), key);
         String message = refusal("keyStore.location", keys);
@@ -253,7 +253,7 @@ class KeyFormsTest {
 
     /** As {@code openssl x509 -trustout} writes it: the certificate, and after it what it is trusted for. */
     @Test
-    void anAuthorityWithRemarksOfOpensslIsTaken() throws Exception {
+    void caCertificateWithOpensslCommentsIsAccepted() throws Exception {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         content.writeBytes(authority.getCertificate().getEncoded());
         content.writeBytes(new byte[] {0x30, 0x00});

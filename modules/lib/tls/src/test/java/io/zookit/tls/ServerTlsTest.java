@@ -184,7 +184,7 @@ class ServerTlsTest {
 
     /** As Kubernetes does it: the new files stand beside the old ones, and one link goes from there to here. */
     @Test
-    void filesBehindALinkAreTakenUpWhenItChanges() throws Exception {
+    void filesAreReloadedWhenTheirSymbolicLinkChanges() throws Exception {
         ServerTls tls = open("clientAuth", "none");
         assertEquals("CN=first", nameShownBy(tls));
         tls.refresh();

@@ -66,7 +66,7 @@ class CapturedElectionTest {
     }
 
     @Test
-    void aGreetingMayComeInPieces() throws IOException {
+    void greetingMayBeFragmented() throws IOException {
         byte[] dialed = captured("dial-by-smaller-sid-1to2-dropped.c2s.bin");
         for (int i = 0; i < dialed.length; i++) {
             assertNull(ElectionGreeting.read(JuteReader.of(Arrays.copyOf(dialed, i))));

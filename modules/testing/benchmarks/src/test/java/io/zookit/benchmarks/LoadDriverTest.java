@@ -104,7 +104,7 @@ class LoadDriverTest {
     }
 
     @Test
-    void repliesMayComeInPieces() throws Exception {
+    void responsesMayBeFragmented() throws Exception {
         byte[][] kept = new byte[1][];
         Script halves = (number, reply) -> {
             // The second half of each reply goes with the next one; every third request gets all that is due.

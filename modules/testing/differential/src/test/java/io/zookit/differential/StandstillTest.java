@@ -48,7 +48,7 @@ class StandstillTest {
     }
 
     @Test
-    void theNextSliceBeginsAnew() {
+    void nextSliceStartsFromZero() {
         standstill.begin(START);
         assertTrue(standstill.happened(START + 100 * SECOND));
         standstill.begin(START + 100 * SECOND);

@@ -54,7 +54,7 @@ class FaultsTest {
     }
 
     @Test
-    void aCutConnectionComesBackToItsSession() throws Exception {
+    void cutConnectionResumesItsSession() throws Exception {
         try (Client client = Client.connect(ZOOKIT.connectString())) {
             client.create("/cut", CreateMode.EPHEMERAL);
             long session = client.sessionId();

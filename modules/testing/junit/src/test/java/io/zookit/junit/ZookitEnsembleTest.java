@@ -45,7 +45,7 @@ class ZookitEnsembleTest {
     }
 
     @Test
-    void aLeaderIsCutOffAndTheOthersGoOn() throws Exception {
+    void majorityContinuesWhenTheLeaderIsPartitioned() throws Exception {
         ZookitMember old = ZOOKIT.leader();
         try (Client client = Client.connect(ZOOKIT.followers().get(0).connectString() + ","
                 + ZOOKIT.followers().get(1).connectString())) {
@@ -155,7 +155,7 @@ class ZookitEnsembleTest {
     }
 
     @Test
-    void clientsKeepTheirSessionsWhileMembersComeAndGo() throws Exception {
+    void sessionsSurviveMembershipChanges() throws Exception {
         try (Client client = Client.connect(ZOOKIT.connectString())) {
             client.create("/here-all-the-time", CreateMode.EPHEMERAL);
             for (ZookitMember member : ZOOKIT.members()) {

@@ -38,7 +38,7 @@ class RestoreTest {
 
     /** Reason: numbers of sequential znodes come back by creating and deleting children, for which a used up quota has no room. */
     @Test
-    void aQueueWhoseQuotaIsUsedUpComesBackWithItsNumbers() throws Exception {
+    void queueAtItsQuotaIsRestoredWithItsSequenceNumbers() throws Exception {
         Path file = directory.resolve("backup");
         try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(from.connectString()))) {
@@ -103,7 +103,7 @@ class RestoreTest {
 
     /** As when backups are kept on another disk: not yet there, and then replaced. */
     @Test
-    void aLinkInThePlaceOfTheFileIsFollowed() throws Exception {
+    void symbolicLinkToTheFileIsFollowed() throws Exception {
         Path disk = Files.createDirectories(directory.resolve("disk"));
         Path link = Files.createSymbolicLink(directory.resolve("nightly.zkb"), Path.of("disk/nightly.zkb"));
         try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"))) {

@@ -313,7 +313,7 @@ final class HistoryTest {
     }
 
     @Test
-    void aPurgedLogThatBeginsWithAnEpochIsNotTakenForANewServer() throws IOException {
+    void purgedLogThatStartsAtAnEpochIsNotMistakenForANewServer() throws IOException {
         log.create("/a", "old");
         log.snapshot();
         log.beginEpoch();
@@ -345,7 +345,7 @@ final class HistoryTest {
     }
 
     @Test
-    void aSnapshotNamedAfterANewEpochIsNoGap() {
+    void snapshotNamedAfterANewEpochLeavesNoGap() {
         log.create("/a", "1");
         long idle = log.timeMillis + 1;
         log.beginEpoch();

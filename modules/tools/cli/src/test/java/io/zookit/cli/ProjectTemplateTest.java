@@ -78,7 +78,7 @@ class ProjectTemplateTest {
     }
 
     @Test
-    void aKeywordOfJavaIsNoPackage() throws IOException {
+    void javaKeywordIsRejectedAsAPackageName() throws IOException {
         assertTrue(text(project("auth", "new", "org.acme"), "src/main/java/module-info.java")
                 .contains("module org.acme.zookit.newauth {"));
     }

@@ -339,7 +339,7 @@ final class ToolsTest {
 
     /** The nightly job beside a new server, which has the storage open and no file of a log yet. */
     @Test
-    void aPurgeThatFindsNothingIsNoFailure() {
+    void purgeWithNothingToDeleteSucceeds() {
         Main tools = new Main(Map.of());
         for (String storage : List.of("mapdb", "files")) {
             try (DataLocation.Opened inUse = DataLocation.parse(place(storage, "fresh-" + storage), tools)

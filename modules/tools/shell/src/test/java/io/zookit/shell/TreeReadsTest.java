@@ -236,7 +236,7 @@ class TreeReadsTest {
     }
 
     @Test
-    void aUsersZnodeIsNotTakenForTheFeatureFlags() {
+    void userZnodeIsNotMistakenForTheFeatureFlags() {
         try (LocalServer server = new LocalServer(directory, WITHOUT_PLUGIN);
                 Client client = Client.connect(ClientOptions.of(server.connectString()))) {
             client.blocking().createWithParents("/keeper/feature_flags", new byte[] {-1, -1}, PERSISTENT);

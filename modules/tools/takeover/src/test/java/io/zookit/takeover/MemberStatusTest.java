@@ -35,7 +35,7 @@ class MemberStatusTest {
                 "srvr is not executed because it is not in the whitelist.",
                 "Zookeeper version: 3\nZxid: none\nMode: follower\nConnections: 1"
             })
-    void anythingElseIsNoService(String answer) {
+    void otherInputIsNotAService(String answer) {
         assertEquals(Optional.empty(), MemberStatus.parse(answer));
     }
 }

@@ -115,7 +115,7 @@ class TakeoverTest {
 
     /** Reason: to start another server there, this one would be stopped. */
     @Test
-    void aMemberThatMayNotAnswerIsNotTakenForOneThatIsDown() {
+    void memberThatMayNotRespondIsNotReportedAsDown() {
         environment.refusing.add(Endpoint.of("c"));
         environment.answering("zookit");
         assertFalse(takeover.startMissing());

@@ -35,7 +35,7 @@ class IpSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void aZoneIsNoPartOfTheIdentity() throws UnknownHostException {
+    void identityExcludesTheZone() throws UnknownHostException {
         byte[] linkLocal = new byte[16];
         linkLocal[0] = (byte) 0xfe;
         linkLocal[1] = (byte) 0x80;

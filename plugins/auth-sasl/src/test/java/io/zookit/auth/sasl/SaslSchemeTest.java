@@ -105,7 +105,7 @@ class SaslSchemeTest {
     }
 
     @Test
-    void withoutASectionClientsGoOnWithoutSasl() throws Exception {
+    void clientsContinueWithoutSaslIfTheSectionIsMissing() throws Exception {
         AuthExchange exchange = scheme("section", "Other").begin(PEER);
         assertEquals(List.of(), ((AuthStep.Identities) exchange.step(new byte[0])).ids());
         assertEquals(null, exchange.finalToken());

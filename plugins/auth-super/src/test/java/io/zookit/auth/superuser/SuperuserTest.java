@@ -81,7 +81,7 @@ class SuperuserTest {
     }
 
     @Test
-    void aSubjectThatIsNoNameStopsTheStart() {
+    void malformedSubjectFailsStartup() {
         for (String value : List.of("root of everything", "CN=root,,O=Example", "=root")) {
             SettingException refused =
                     assertThrows(SettingException.class, () -> grant(Map.of("x509SuperUser", value)), value);

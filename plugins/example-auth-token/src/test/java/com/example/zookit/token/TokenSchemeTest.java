@@ -62,7 +62,7 @@ class TokenSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void aTokenTakenOutOfTheFileIsWorthlessAtOnce() throws IOException {
+    void tokenRemovedFromTheFileIsRejectedImmediately() throws IOException {
         Tokens tokens = (Tokens) newFixture();
         AuthScheme scheme = scheme(tokens.settings());
         assertInstanceOf(AuthStep.Identities.class, step(scheme, tokens, "s3cret"));

@@ -195,7 +195,7 @@ class PrometheusExporterTest extends MetricsExporterContract {
     }
 
     @Test
-    void aPortThatIsTakenIsNoFailure() throws IOException {
+    void portInUseIsNotFatal() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             MetricsExporter exporter = PluginUnderTest.create(
                     provider(), Map.of("host", "127.0.0.1", "port", Integer.toString(taken.getLocalPort())));

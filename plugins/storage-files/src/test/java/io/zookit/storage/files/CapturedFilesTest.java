@@ -75,7 +75,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void theLogGoesOnInAFileOfOurs() throws IOException {
+    void logContinuesInAZookitFile() throws IOException {
         putLog(captured("log.1"));
         try (FilesStorage storage = Storages.openOn(disk)) {
             storage.log()
@@ -127,7 +127,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void aDamagedTransactionWithSoundOnesAfterItIsNeverServedAndNeverCut() throws IOException {
+    void corruptionBeforeValidTransactionsIsNeitherServedNorTruncated() throws IOException {
         byte[] log = captured("log.1");
         for (int offset = LogFormat.HEADER_BYTES; offset < LogFormat.HEADER_BYTES + FIRST_ENTRY_BYTES; offset++) {
             disk = new SimulatedDisk();

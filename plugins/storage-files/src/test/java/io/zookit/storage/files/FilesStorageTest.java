@@ -138,7 +138,7 @@ final class FilesStorageTest {
 
     /** Apache's files do not say how far they were synced. */
     @Test
-    void aHoleBeforeASoundEntryIsDamageInAFileOfApaches() {
+    void holeBeforeAValidEntryIsCorruptionInAnApacheFile() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             write(storage, 1, 1);
         }

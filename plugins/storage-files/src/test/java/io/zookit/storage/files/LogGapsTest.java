@@ -87,7 +87,7 @@ class LogGapsTest {
 
     /** Reason: the earlier epoch may have had more, which the server got as a snapshot of its end. */
     @Test
-    void theStepToALaterEpochIsNoHistoryInFilesOfApache() throws IOException {
+    void epochChangeBreaksTheHistoryInApacheFiles() throws IOException {
         apacheLog(at(1, 1), at(1, 2), at(2, 1));
         apacheLog(at(2, 2));
         assertEquals(at(2, 1), unbrokenFrom());
@@ -143,7 +143,7 @@ class LogGapsTest {
     }
 
     @Test
-    void aSnapshotThatComesWhileTheLogIsOpenLeavesAGapToo() {
+    void snapshotInstalledWhileTheLogIsOpenAlsoLeavesAGap() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             write(storage, at(1, 1), at(1, 2));
             try (SnapshotWriter writer = storage.snapshots().write(at(2, 5))) {

@@ -94,7 +94,7 @@ final class BackgroundSpareSegmentsTest {
 
     /** The log thread wishes for files, and its write is durable by then. */
     @Test
-    void withoutAThreadTheLogGoesOnAndIsGivenAFileLater() {
+    void logContinuesWithoutAThreadAndGetsAFileLater() {
         TestClock clock = new TestClock(Instant.EPOCH);
         AtomicBoolean hasThreads = new AtomicBoolean();
         BackgroundSpareSegments poor = new BackgroundSpareSegments(
@@ -129,13 +129,13 @@ final class BackgroundSpareSegmentsTest {
     }
 
     @Test
-    void anEmptyFileIsTakenAtOnceWithoutAWish() {
+    void emptyFileIsReturnedImmediatelyIfNoneWasRequested() {
         takeAndDiscard(BYTES, false, BYTES);
         takeAndDiscard(BYTES, false, BYTES);
     }
 
     @Test
-    void aLargeFileHasRoomEnough() {
+    void largeFileHasEnoughSpace() {
         requestAndAwait();
         takeAndDiscard(10 * BYTES, false, 10 * BYTES);
         takeAndDiscard(1, true, BYTES);
@@ -169,7 +169,7 @@ final class BackgroundSpareSegmentsTest {
     }
 
     @Test
-    void theLogGoesOnWithEmptyFilesUntilItIsClosed() {
+    void logContinuesWithEmptyFilesUntilItIsClosed() {
         requestAndAwait();
         spares.close();
         spares.request();
@@ -186,7 +186,7 @@ final class BackgroundSpareSegmentsTest {
     }
 
     @Test
-    void withLittleRoomFilesAreSmallerAndNoneIsFilledAhead() {
+    void lowDiskSpaceShrinksFilesAndDisablesPreallocation() {
         disk.usableBytes(2 * BYTES - 1);
         spares.request();
         takeAndDiscard(1, false, BYTES);

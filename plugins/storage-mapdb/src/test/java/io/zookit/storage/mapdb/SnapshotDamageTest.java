@@ -89,7 +89,7 @@ final class SnapshotDamageTest {
     }
 
     @Test
-    void allKindsOfNonsenseAreRefused() {
+    void malformedInputIsRejected() {
         byte[] content = disk.content(FILE);
         Random random = new Random(4);
         for (int length :

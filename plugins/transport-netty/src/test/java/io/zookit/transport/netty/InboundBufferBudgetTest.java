@@ -50,14 +50,14 @@ class InboundBufferBudgetTest {
     }
 
     @Test
-    void allAreReadWhileThereIsRoom() {
+    void allAreReadBelowTheLimit() {
         room.add(999);
         assertTrue(senders(100).stream().allMatch(room::mayRead));
         assertFalse(room.isWaitedFor());
     }
 
     @Test
-    void aFewFinishWhileTheRoomIsFullAndTheOthersFollowInOrder() {
+    void aFewFinishAtTheMemoryLimitAndTheOthersFollowInOrder() {
         room.add(1_000);
         List<Sender> senders = senders(6);
         assertEquals(4, senders.stream().filter(room::mayRead).count());

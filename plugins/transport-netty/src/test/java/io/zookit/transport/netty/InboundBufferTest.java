@@ -41,7 +41,7 @@ class InboundBufferTest {
     }
 
     @Test
-    void holdsNoMemoryWhileEverythingIsTaken() {
+    void holdsNoMemoryWhileAllInputIsConsumed() {
         for (int i = 0; i < 100; i++) {
             assertTrue(arrive(1_000));
             assertEquals(1_000, offered);
@@ -60,7 +60,7 @@ class InboundBufferTest {
     }
 
     @Test
-    void shrinksOnceALargeFrameIsTaken() {
+    void shrinksAfterALargeFrameIsConsumed() {
         takes = bytes -> 0;
         for (int i = 0; i < 20; i++) {
             arrive(60_000);

@@ -56,7 +56,7 @@ class NettySettingsTest {
     }
 
     @Test
-    void refusesAnUnknownWayOfPolling() {
+    void unknownPollingModeIsRejected() {
         assertThrows(SettingException.class, () -> NettySettings.read(settings(Map.of("nativeTransport", "kqueue"))));
     }
 

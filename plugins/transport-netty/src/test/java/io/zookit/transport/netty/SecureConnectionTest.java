@@ -164,7 +164,7 @@ class SecureConnectionTest {
 
     /** Records arrive in pieces of any length, also the first. */
     @Test
-    void bytesMayComeOneByOne() throws Exception {
+    void bytesMayArriveOneAtATime() throws Exception {
         for (String polling : new String[] {"auto", "off"}) {
             InetSocketAddress address = transport("nativeTransport", polling).startSecure(ANY, -1, Dialogue.echo());
             SSLSocket client = over(

@@ -23,7 +23,7 @@ class PartialRequestsTest {
     private static final int PATIENCE_MILLIS = 60_000;
 
     @Test
-    void aboveTheLimitTheConnectionThatKeepsMostIsClosedAndOthersGoOn() throws IOException {
+    void onlyTheLargestConsumerIsClosedAboveTheLimit() throws IOException {
         try (Transport transport = new SelectorTransport(new SelectorSettings(false, 50, REQUEST_BYTES), Thread::new)) {
             InetSocketAddress address = transport.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

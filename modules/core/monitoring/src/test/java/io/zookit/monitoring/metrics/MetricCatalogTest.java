@@ -45,7 +45,7 @@ class MetricCatalogTest {
     }
 
     @Test
-    void aLineOfAnotherFormIsNotTaken() {
+    void malformedLineIsRejected() {
         assertThrows(IllegalArgumentException.class, () -> MetricDefinition.parse("gauge"));
         assertThrows(IllegalArgumentException.class, () -> MetricDefinition.parse("meter x What."));
         assertThrows(IllegalArgumentException.class, () -> MetricDefinition.parse("gauge,round x What."));
@@ -184,7 +184,7 @@ class MetricCatalogTest {
 
     /** The key is the same before and after the reset, and its summary is another one. */
     @Test
-    void quantilesOfAKeyBeginAnewWithAReset() {
+    void resetClearsTheQuantilesOfAKey() {
         NamespaceCounters reads = new NamespaceCounters();
         Function<Long, List<String>> reportedAt = now -> {
             measurements.put("read_per_namespace", reads.values());

@@ -31,7 +31,7 @@ public class Inventory {
     static final ZookitEnsemble ENSEMBLE = ZookitEnsemble.of(3);
 
     @Test
-    void serversOfTestsComeAndGo() {
+    void testServersStartAndStop() {
         assertTrue(ZookitServer.class.getModule().isNamed());
         ZookitMember leader = ENSEMBLE.leader();
         leader.cut();
