@@ -19,7 +19,11 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-zab</artifactId>
         </dependency>
-        <!-- Provided by the server: a plugin bundles only this module and the core. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-snapshot</artifactId>
+        </dependency>
+        <!-- Provided by the server, so a plugin does not bundle them. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-spi</artifactId>

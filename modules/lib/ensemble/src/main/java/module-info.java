@@ -2,6 +2,7 @@
 module io.zookit.ensemble {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.zab;
+    requires io.zookit.snapshot;
     requires org.slf4j;
     requires static org.jspecify;
 

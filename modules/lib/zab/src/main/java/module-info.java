@@ -4,4 +4,7 @@ module io.zookit.zab {
     requires static org.jspecify;
 
     exports io.zookit.zab;
+    exports io.zookit.zab.driver;
+    exports io.zookit.zab.membership;
+    exports io.zookit.zab.storage;
 }

@@ -2,7 +2,7 @@ package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.wire.ServerLine;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

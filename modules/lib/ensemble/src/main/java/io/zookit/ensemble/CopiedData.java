@@ -1,7 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.wire.ServerLine;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;

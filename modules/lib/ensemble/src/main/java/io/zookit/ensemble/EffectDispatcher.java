@@ -1,7 +1,10 @@
 package io.zookit.ensemble;
 
+import io.zookit.model.Check;
+import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
@@ -9,18 +12,18 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.Membership;
-import io.zookit.zab.Unsynced;
-import io.zookit.zab.ZabEffects;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the actions that the Zab state machine requests, by passing each one to the peer connections, the storage
+ * Carries out the actions that the Zab state machine requests, by passing each one to the peer connections
  * or the local server. The state machine calls this class on the event loop.
  */
 final class EffectDispatcher implements ZabEffects {
@@ -28,42 +31,48 @@ final class EffectDispatcher implements ZabEffects {
 
     private final EnsembleReplica replica;
     private final MemberLinks links;
-    private final StorageBridge storage;
+    private final MemberLinks.Votes votes;
     private final StateTransfer transfer;
-    private final LatestMembershipStatus standing;
+    private final LatestMembershipStatus status;
     private final ActiveMembers members;
     private final MissingData missing;
+    private final List<Integer> channelTypes;
     private @Nullable ZabNode node;
     private volatile String mode = "looking";
 
     EffectDispatcher(
             EnsembleReplica replica,
-            MemberLinks links,
-            StorageBridge storage,
+            MemberParts parts,
             StateTransfer transfer,
-            LatestMembershipStatus standing,
-            ActiveMembers members,
-            MissingData missing) {
+            LatestMembershipStatus status,
+            ActiveMembers members) {
         this.replica = replica;
-        this.links = links;
-        this.storage = storage;
+        this.links = parts.links();
+        this.votes = parts.votes();
         this.transfer = transfer;
-        this.standing = standing;
+        this.status = status;
         this.members = members;
-        this.missing = missing;
+        this.missing = parts.missingData();
+        this.channelTypes = replica.channelTypes().stream()
+                .filter(type -> type != LeaseMessages.TYPE)
+                .sorted()
+                .toList();
+        Check.state(
+                channelTypes.stream().allMatch(QuorumMessage.ChannelRequest::isType),
+                "a channel type is not an even number from 2000 to 2998");
     }
 
     /** Publishes the initial membership. Called on the event loop before the node starts. */
     void begin(ZabNode node) {
         this.node = node;
-        standing.update(node);
+        status.update(node);
         replica.membershipChanged(node.membership().text());
     }
 
     /** Publishes the ensemble status. Called before any notification whose listener may query the membership. */
     private void updateStatus() {
         if (node != null) {
-            standing.update(node);
+            status.update(node);
         }
     }
 
@@ -74,13 +83,13 @@ final class EffectDispatcher implements ZabEffects {
 
     @Override
     public void sendVote(long serverId, ElectionNotification vote) {
-        links.sendVote(serverId, vote);
+        votes.send(serverId, vote);
     }
 
     @Override
     public void connectElection(long serverId) {
         updateStatus();
-        links.connectElection(serverId);
+        votes.connect(serverId);
     }
 
     @Override
@@ -121,45 +130,10 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
-    public void append(long zxid, byte[] record) {
-        storage.append(zxid, record);
-    }
-
-    @Override
-    public void saveEpochs(long acceptedEpoch, long currentEpoch) {
-        storage.saveEpochs(acceptedEpoch, currentEpoch);
-    }
-
-    @Override
-    public void saveUnsynced(Unsynced unsynced) {
-        storage.saveUnsynced(unsynced);
-    }
-
-    @Override
-    public void saveCommitted(long zxid, long origin) {
-        storage.saveCommitted(zxid, origin);
-    }
-
-    @Override
-    public void truncate(long zxid) {
-        storage.truncate(zxid);
-    }
-
-    @Override
     public void discardsHistoryFor(long serverId) {
         LOG.warn(
                 "Discarding this server's transaction log because it conflicts with the log of server {}. No znode data is lost: the discarded log contains only sessions, which will expire",
                 serverId);
-    }
-
-    @Override
-    public void discardHistory() {
-        storage.discard();
-    }
-
-    @Override
-    public void reload() {
-        storage.reload();
     }
 
     @Override
@@ -176,7 +150,7 @@ final class EffectDispatcher implements ZabEffects {
     @Override
     public void roleChanged(PeerState state, long epoch, long leader) {
         Role role = role(state);
-        mode = word(role);
+        mode = modeOf(role);
         transfer.roleChanged(role);
         if (role != Role.LOOKING) {
             LOG.info("{} in epoch {}, the leader is server {}", mode, epoch, leader);
@@ -194,7 +168,7 @@ final class EffectDispatcher implements ZabEffects {
         };
     }
 
-    private static String word(Role role) {
+    private static String modeOf(Role role) {
         return switch (role) {
             case LOOKING -> "looking";
             case FOLLOWING -> "follower";
@@ -204,52 +178,39 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
-    public void request(long link, QuorumMessage.Request request) {
-        replica.requested(
-                link,
-                new ForwardedRequest(
-                        request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
+    public void deliver(long link, QuorumMessage message) {
+        if (message instanceof QuorumMessage.Request request) {
+            replica.requested(
+                    link,
+                    new ForwardedRequest(
+                            request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
+        } else if (message instanceof QuorumMessage.Sync) {
+            replica.synced();
+        } else if (message instanceof QuorumMessage.ChannelRequest request) {
+            replica.requestReceived(link, new ChannelMessage(request.type(), request.body()));
+        } else if (message instanceof QuorumMessage.ChannelResponse response) {
+            replica.responseReceived(new ChannelMessage(response.type(), response.body()));
+        } else if (message instanceof QuorumMessage.Pong pong) {
+            replica.touched(
+                    link,
+                    pong.sessions().stream()
+                            .map(each -> new TouchedSession(each.sessionId(), each.timeoutMillis()))
+                            .toList());
+        } else if (message instanceof QuorumMessage.Revalidate request) {
+            replica.revalidate(link, request.sessionId(), request.timeoutMillis());
+        } else if (message instanceof QuorumMessage.Revalidated response) {
+            replica.revalidated(response.sessionId(), response.valid());
+        } else if (message instanceof QuorumMessage.SessionFencing fencing) {
+            replica.channelOpened(Set.copyOf(fencing.channelTypes()));
+            replica.sessionFencingEnabled(fencing.previousEpoch());
+        } else {
+            throw new IllegalStateException("not a message for the replica: " + message);
+        }
     }
 
     @Override
-    public void synced() {
-        replica.synced();
-    }
-
-    @Override
-    public void touched(long link, List<QuorumMessage.TouchedSession> sessions) {
-        replica.touched(link, fromWire(sessions));
-    }
-
-    private static List<TouchedSession> fromWire(List<QuorumMessage.TouchedSession> sessions) {
-        return sessions.stream()
-                .map(session -> new TouchedSession(session.sessionId(), session.timeoutMillis()))
-                .toList();
-    }
-
-    @Override
-    public void sessionFencingEnabled(long previousEpoch) {
-        replica.sessionFencingEnabled(previousEpoch);
-    }
-
-    @Override
-    public void leasesRequested(long link, List<QuorumMessage.TouchedSession> sessions) {
-        replica.leasesRequested(link, fromWire(sessions));
-    }
-
-    @Override
-    public void leasesRenewed(List<Long> refused) {
-        replica.leasesRenewed(refused);
-    }
-
-    @Override
-    public void revalidate(long link, long sessionId, int timeoutMillis) {
-        replica.revalidate(link, sessionId, timeoutMillis);
-    }
-
-    @Override
-    public void revalidated(long sessionId, boolean valid) {
-        replica.revalidated(sessionId, valid);
+    public List<Integer> channelTypes() {
+        return channelTypes;
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.zookit.ensemble;
 
+import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
@@ -11,10 +13,11 @@ import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.EmptyVote;
-import io.zookit.zab.LearnerCounts;
-import io.zookit.zab.Membership;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.driver.LearnerCounts;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.EmptyVote;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,19 +29,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs this server as a member of an ensemble, by connecting the Zab state machine to the storage, the peer connections
  * and the rest of the local server. The local server may call this class on any thread, and its calls are queued on the
- * member's event loop. The peer connections report their events directly on the event loop.
+ * member's event loop. The peer connections report their events directly on the event loop. A subclass supplies the
+ * event loop and the connections, and closes them.
  */
-public final class EnsembleMember implements EnsembleConsensus {
+public abstract class EnsembleMember implements EnsembleConsensus {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
 
     private final QuorumLossWarning quorumLoss = new QuorumLossWarning();
     private final MemberSettings settings;
-    private final MemberParts parts;
-    private final LatestMembershipStatus standing;
+    private final LatestMembershipStatus status;
     private final MemberChanges changes;
     private volatile @Nullable Running running;
     /** The start time of the current event loop cycle, which is precise enough for metrics. */
-    private long roundMillis;
+    private long cycleMillis;
 
     /** The components that exist once the member has started. */
     private record Running(
@@ -50,16 +53,17 @@ public final class EnsembleMember implements EnsembleConsensus {
             ActiveMembers members,
             LatencyRecorder times) {}
 
-    /**
-     * Creates a member that is not started yet.
-     *
-     * @param standing receives the ensemble status
-     */
-    public EnsembleMember(MemberSettings settings, MemberParts parts, LatestMembershipStatus standing) {
+    protected EnsembleMember(MemberSettings settings) {
         this.settings = settings;
-        this.parts = parts;
-        this.standing = standing;
-        this.changes = new MemberChanges(settings, standing);
+        this.status = new LatestMembershipStatus(settings.configured());
+        this.changes = new MemberChanges(settings, status);
+    }
+
+    /** Returns the member's dependencies, which never change. Thread-safe. */
+    protected abstract MemberParts parts();
+
+    protected final LatestMembershipStatus status() {
+        return status;
     }
 
     /**
@@ -76,41 +80,41 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
         Running started = assemble(replica);
         running = started;
-        parts.loop().execute(() -> {
+        parts().loop().execute(() -> {
             started.dispatcher().begin(started.node());
-            started.node().start(parts.clock().monotonicMillis());
+            started.node().start(parts().clock().monotonicMillis());
         });
     }
 
     private Running assemble(EnsembleReplica replica) {
         StoredHistory history = new StoredHistory(replica.storage());
         history.finishInstallation();
-        StorageBridge bridge = new StorageBridge(replica, history, parts.loop(), this::dispatch);
-        StateTransfer transfer = new StateTransfer(replica, history, bridge, parts.links());
+        StorageBridge bridge = new StorageBridge(replica, history, parts().loop(), this::dispatch);
+        StateTransfer transfer = new StateTransfer(replica, history, bridge, parts().links());
         StoredMembership stored = new StoredMembership(replica.storage());
         StoredMembership.Recovered recovered = recover(stored, history);
-        Membership counts = recovered.counts();
-        String copied = CopiedData.problem(settings, counts, parts.hosts());
+        Membership active = recovered.counts();
+        String copied = CopiedData.problem(settings, active, parts().hosts());
         if (copied != null) {
             throw new CopiedDataException(copied);
         }
-        StoredMembership.compare(settings.configured(), counts);
-        ActiveMembers members = new ActiveMembers(settings, replica, bridge, stored, parts.listener(), counts);
-        EffectDispatcher dispatcher =
-                new EffectDispatcher(replica, parts.links(), bridge, transfer, standing, members, parts.missingData());
+        StoredMembership.compare(settings.configured(), active);
+        ActiveMembers members = new ActiveMembers(settings, replica, bridge, stored, parts().listener(), active);
+        EffectDispatcher dispatcher = new EffectDispatcher(replica, parts(), transfer, status, members);
         ZabNode node = new ZabNode(
                 settings.zab(),
-                counts,
+                active,
                 history.read(emptyVote()),
-                parts.random().nextLong(),
+                parts().random().nextLong(),
+                bridge,
                 dispatcher);
         node.publishAttributes(MemberState.validate(replica.initialAttributes()));
         if (recovered.undecided() != null) {
             node.recoveredMembership(recovered.undecided());
         }
-        standing.update(node);
+        status.update(node);
         members.begin();
-        LatencyRecorder times = new LatencyRecorder(replica, parts.clock().monotonicMillis());
+        LatencyRecorder times = new LatencyRecorder(replica, parts().clock().monotonicMillis());
         return new Running(node, replica, bridge, transfer, dispatcher, members, times);
     }
 
@@ -122,13 +126,20 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /** Returns the voting policy for the case that this server has no data. */
     private EmptyVote emptyVote() {
-        if (parts.missingData().isExpected()) {
+        if (parts().missingData().isExpected()) {
             return EmptyVote.ALWAYS;
         }
         return settings.autocreate() ? EmptyVote.AMONG_EMPTY : EmptyVote.NEVER;
     }
 
     // ---- link events and time; called on the event loop
+
+    private void ifRunning(Consumer<Running> action) {
+        Running now = running;
+        if (now != null) {
+            action.accept(now);
+        }
+    }
 
     /** Passes an event to the node. Ignored before the member has started. */
     public void dispatch(Consumer<ZabNode> event) {
@@ -146,18 +157,17 @@ public final class EnsembleMember implements EnsembleConsensus {
     public void received(long link, QuorumMessage message, int waiting) {
         Running now = running;
         if (now != null) {
-            now.times().received(link, message, waiting, roundMillis);
+            now.times().received(link, message, waiting, cycleMillis);
             now.node().received(link, message);
         }
     }
 
     /** Handles a quorum link that was closed or could not be established. */
     public void linkDown(long link) {
-        Running now = running;
-        if (now != null) {
+        ifRunning(now -> {
             now.times().down(link);
             now.node().linkDown(link);
-        }
+        });
     }
 
     /**
@@ -177,19 +187,19 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /** Advances the time. Call before the other events of a cycle. */
     public void tick(long nowMillis) {
-        roundMillis = nowMillis;
+        cycleMillis = nowMillis;
         dispatch(node -> node.tick(nowMillis));
     }
 
     /** Ends an event loop cycle, after all its events have been handled. */
-    public void endRound() {
+    public void endCycle() {
         Running now = running;
         if (now != null) {
             now.bridge().proceed();
-            standing.update(now.node());
-            now.times().checkPhase(now.node(), roundMillis);
+            status.update(now.node());
+            now.times().checkPhase(now.node(), cycleMillis);
             quorumLoss
-                    .at(roundMillis, now.node().phase(), now.node().membership(), now.node()::votersSilentSince)
+                    .at(cycleMillis, now.node().phase(), now.node().membership(), now.node()::votersSilentSince)
                     .ifPresent(LOG::warn);
         }
     }
@@ -198,11 +208,8 @@ public final class EnsembleMember implements EnsembleConsensus {
      * Lets the replica (the local server) process the results of a finished cycle. The event loop may already be
      * running the next one.
      */
-    public void released() {
-        Running now = running;
-        if (now != null) {
-            now.replica().roundEnded();
-        }
+    public void afterCycle() {
+        ifRunning(now -> now.replica().roundEnded());
     }
 
     /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} for never. */
@@ -213,31 +220,28 @@ public final class EnsembleMember implements EnsembleConsensus {
         }
         long next = now.node().nextDeadlineMillis();
         // Poll, because the log thread does not signal when its queue has capacity again.
-        return now.bridge().isHeldUp() ? Math.min(next, parts.clock().monotonicMillis() + 1) : next;
+        return now.bridge().isHeldUp() ? Math.min(next, parts().clock().monotonicMillis() + 1) : next;
     }
 
     // ---- thread-safe methods
 
     /** Queues an event for the node on the event loop. */
     public void submit(Consumer<ZabNode> event) {
-        parts.loop().execute(() -> dispatch(event));
+        parts().loop().execute(() -> dispatch(event));
     }
 
     /** Stops the replica because the event loop has died from an unexpected exception. */
     public void broken(Throwable bug) {
-        Running now = running;
-        if (now != null) {
-            now.replica().stopped("internal error in the consensus protocol: " + bug);
-        }
+        ifRunning(now -> now.replica().stopped("internal error in the consensus protocol: " + bug));
     }
 
     @Override
     public void propose(long zxid, byte[] record) {
         changes.proposes(zxid, record);
-        parts.requests().execute(() -> {
+        parts().requests().execute(() -> {
             Running now = running;
             if (now != null) {
-                now.times().proposed(zxid, roundMillis);
+                now.times().proposed(zxid, cycleMillis);
                 now.node().propose(zxid, record);
             }
         });
@@ -245,7 +249,11 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     /** Like {@link #submit}, for a call that the replica makes during one of its own cycles. */
     private void request(Consumer<ZabNode> event) {
-        parts.requests().execute(() -> dispatch(event));
+        parts().requests().execute(() -> dispatch(event));
+    }
+
+    private void respond(long learner, QuorumMessage response) {
+        request(node -> node.respond(learner == LOCAL ? ZabEffects.LOCAL : learner, response));
     }
 
     @Override
@@ -255,28 +263,28 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     @Override
     public void forward(ForwardedRequest request) {
-        request(node -> node.forward(new QuorumMessage.Request(
+        request(node -> node.request(new QuorumMessage.Request(
                 request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids())));
     }
 
     @Override
     public void sync() {
-        request(ZabNode::sync);
+        syncFor(LOCAL);
     }
 
     @Override
     public void syncFor(long learner) {
-        request(node -> node.syncFor(learner));
+        respond(learner, new QuorumMessage.Sync());
     }
 
     @Override
     public void revalidate(long sessionId, int timeoutMillis) {
-        request(node -> node.revalidate(sessionId, timeoutMillis));
+        request(node -> node.request(new QuorumMessage.Revalidate(sessionId, timeoutMillis)));
     }
 
     @Override
     public void revalidated(long learner, long sessionId, boolean valid) {
-        request(node -> node.revalidated(learner, sessionId, valid));
+        respond(learner, new QuorumMessage.Revalidated(sessionId, valid));
     }
 
     @Override
@@ -285,21 +293,28 @@ public final class EnsembleMember implements EnsembleConsensus {
     }
 
     @Override
+    public void sendRequest(ChannelMessage request) {
+        request(node -> node.request(new QuorumMessage.ChannelRequest(request.type(), request.body())));
+    }
+
+    @Override
+    public void sendResponse(long learner, ChannelMessage response) {
+        respond(learner, new QuorumMessage.ChannelResponse(response.type(), response.body()));
+    }
+
+    @Override
     public void renewLeases(List<TouchedSession> sessions) {
-        List<QuorumMessage.TouchedSession> onWire = sessions.stream()
-                .map(session -> new QuorumMessage.TouchedSession(session.sessionId(), session.timeoutMillis()))
-                .toList();
-        request(node -> node.renewLeases(onWire));
+        sendRequest(LeaseMessages.request(sessions));
     }
 
     @Override
     public void confirmLeasesFor(long learner, List<Long> refused) {
-        request(node -> node.confirmLeasesFor(learner, refused));
+        sendResponse(learner, LeaseMessages.response(refused));
     }
 
     @Override
     public void confirmLeases(List<Long> refused) {
-        request(node -> node.confirmLeases(refused));
+        confirmLeasesFor(LOCAL, refused);
     }
 
     @Override
@@ -337,34 +352,21 @@ public final class EnsembleMember implements EnsembleConsensus {
 
     @Override
     public void stateReloaded() {
-        parts.loop().execute(() -> {
-            Running now = running;
-            if (now != null) {
-                now.bridge().stateReloaded();
-            }
-        });
+        parts().loop().execute(() -> ifRunning(now -> now.bridge().stateReloaded()));
     }
 
     @Override
     public void snapshotTaken() {
-        parts.loop().execute(() -> {
-            Running now = running;
-            if (now != null) {
-                now.transfer().snapshotTaken();
-                now.members().snapshotTaken();
-            }
-        });
+        parts().loop()
+                .execute(() -> ifRunning(now -> {
+                    now.transfer().snapshotTaken();
+                    now.members().snapshotTaken();
+                }));
     }
 
     @Override
     public String mode() {
         Running now = running;
         return now == null ? "looking" : now.dispatcher().mode();
-    }
-
-    /** Does nothing; the member stops when its event loop does. */
-    @Override
-    public void close() {
-        // The caller owns the event loop and the links.
     }
 }

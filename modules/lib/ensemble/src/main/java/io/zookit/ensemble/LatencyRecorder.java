@@ -2,8 +2,8 @@ package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.Phase;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.driver.Phase;
 import java.util.HashMap;
 import java.util.Map;
 

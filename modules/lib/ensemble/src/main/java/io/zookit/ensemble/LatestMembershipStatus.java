@@ -1,13 +1,13 @@
 package io.zookit.ensemble;
 
-import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipStatus;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.MembershipStatus;
 import java.util.Collections;
 
 /** Publishes the latest known ensemble status. Updated by the event loop; may be read by any thread. */
 public final class LatestMembershipStatus {
-    private volatile MembershipStatus standing;
+    private volatile MembershipStatus status;
 
     /**
      * Creates the holder.
@@ -15,18 +15,18 @@ public final class LatestMembershipStatus {
      * @param configured the membership to report until the node has started
      */
     public LatestMembershipStatus(Membership configured) {
-        standing = new MembershipStatus(configured, null, Collections.emptySortedSet());
+        status = new MembershipStatus(configured, null, Collections.emptySortedSet());
     }
 
     /** Returns the latest status. */
     public MembershipStatus now() {
-        return standing;
+        return status;
     }
 
     void update(ZabNode node) {
-        MembershipStatus next = node.standing();
-        if (next != standing) {
-            standing = next;
+        MembershipStatus next = node.status();
+        if (next != status) {
+            status = next;
         }
     }
 }

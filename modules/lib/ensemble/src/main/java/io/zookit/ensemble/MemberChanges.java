@@ -4,9 +4,9 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
-import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipChange;
-import io.zookit.zab.MembershipStatus;
+import io.zookit.zab.membership.MembershipChange;
+import io.zookit.zab.membership.MembershipStatus;
+import io.zookit.zab.membership.Reconfiguration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,20 +20,20 @@ final class MemberChanges {
 
     private final boolean enabled;
     private final int votersMin;
-    private final LatestMembershipStatus standing;
+    private final LatestMembershipStatus status;
 
     /** The zxid of the last reconfiguration proposed here, or 0. Used only by the state thread. */
     private long proposed;
 
-    MemberChanges(MemberSettings settings, LatestMembershipStatus standing) {
+    MemberChanges(MemberSettings settings, LatestMembershipStatus status) {
         this.enabled = settings.zab().reconfigEnabled();
         this.votersMin = settings.standaloneEnabled() ? 2 : 1;
-        this.standing = standing;
+        this.status = status;
     }
 
     /** Records a proposal if it is a reconfiguration. The state thread calls this for every proposal. */
     void proposes(long zxid, byte[] record) {
-        if (Membership.isBroughtBy(record)) {
+        if (Reconfiguration.is(record)) {
             proposed = zxid;
         }
     }
@@ -54,7 +54,7 @@ final class MemberChanges {
             return new MembershipAnswer.Refused(
                     ErrorCode.RECONFIG_DISABLED, "reconfiguration is disabled; set reconfigEnabled=true to enable it");
         }
-        MembershipStatus now = standing.now();
+        MembershipStatus now = status.now();
         if (proposed > now.membership().version() && Zxid.epoch(proposed) == Zxid.epoch(zxid)) {
             return new MembershipAnswer.Refused(
                     ErrorCode.RECONFIG_IN_PROGRESS,

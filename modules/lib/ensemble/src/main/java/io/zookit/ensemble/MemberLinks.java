@@ -5,15 +5,19 @@ import io.zookit.wire.QuorumMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages a member's connections (links) to other servers, and implements the network operations requested through
- * {@link io.zookit.zab.ZabEffects}. Called on the event loop. Link events are reported to {@link EnsembleMember}.
+ * Manages a member's quorum connections (links), and implements the network operations requested through
+ * {@link io.zookit.zab.driver.ZabEffects}. Called on the event loop. Link events are reported to {@link EnsembleMember}.
  */
 public interface MemberLinks {
-    /** Sends a vote if there is an election link to the server. */
-    void sendVote(long serverId, ElectionNotification vote);
 
-    /** Opens an election link to the server, or replaces a dead one. */
-    void connectElection(long serverId);
+    /** The election links, under the same rules. */
+    interface Votes {
+        /** Sends a vote if there is a link to the server. */
+        void send(long serverId, ElectionNotification vote);
+
+        /** Opens a link to the server, or replaces a dead one. */
+        void connect(long serverId);
+    }
 
     /** Connects to a leader's quorum port. */
     void connectLeader(long link, long serverId);

@@ -7,7 +7,8 @@ import java.util.random.RandomGenerator;
 /**
  * The dependencies of an ensemble member.
  *
- * @param links the connections to the other servers
+ * @param votes the election connections
+ * @param links the quorum connections
  * @param loop the event loop, which owns the member; runs tasks from any thread sequentially, in submission order
  * @param requests like {@code loop}, but for calls from the local request pipeline; it may defer them until the
  *     pipeline has finished its current batch of work
@@ -18,6 +19,7 @@ import java.util.random.RandomGenerator;
  * @param listener is notified of membership changes
  */
 public record MemberParts(
+        MemberLinks.Votes votes,
         MemberLinks links,
         Executor loop,
         Executor requests,

@@ -1,7 +1,7 @@
 package io.zookit.ensemble;
 
-import io.zookit.zab.Membership;
-import io.zookit.zab.ZabSettings;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
 
 /**
  * The configuration of an ensemble member.

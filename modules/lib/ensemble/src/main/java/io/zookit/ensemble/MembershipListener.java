@@ -1,6 +1,6 @@
 package io.zookit.ensemble;
 
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 
 /** Receives membership changes. */
 public interface MembershipListener {

@@ -1,8 +1,8 @@
 package io.zookit.ensemble;
 
 import io.zookit.wire.ServerLine;
-import io.zookit.zab.Membership;
-import io.zookit.zab.Phase;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.membership.Membership;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;

@@ -1,21 +1,26 @@
 package io.zookit.ensemble;
 
+import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
+import io.zookit.snapshot.SnapshotDecoder;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.wire.WireFormatException;
-import io.zookit.zab.Membership;
+import io.zookit.wire.MembershipFormatException;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes a leader's snapshot to the storage. The snapshot is durable when {@link #end} returns. If the transfer stops
- * before then, the storage is unchanged.
+ * before then, the storage is unchanged. The snapshot may be fuzzy, that is, contain the effects of some later
+ * transactions. The leader sends those transactions again, and replaying them is harmless.
  */
 final class SnapshotReceiver implements Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
@@ -25,7 +30,8 @@ final class SnapshotReceiver implements Incoming {
     private final StorageBridge bridge;
     private final TransferLink link;
     private final long zxid;
-    private final SnapshotDecoder intake = new SnapshotDecoder();
+    private final SnapshotDecoder decoder = new SnapshotDecoder(Long.MAX_VALUE, this::missingAcl);
+    private final Set<Long> missingAcls = new HashSet<>();
     private @Nullable SnapshotWriter writer;
     private @Nullable WrittenZnodes znodes;
     private String reason = "the connection was closed";
@@ -49,13 +55,13 @@ final class SnapshotReceiver implements Incoming {
     public boolean take(ByteBuffer arrived) throws IOException {
         try {
             WrittenZnodes sink = sink();
-            if (!intake.take(arrived, sink)) {
+            if (!decoder.readTransfer(arrived, sink)) {
                 return false;
             }
             requireData(sink);
             settleMembers();
             return true;
-        } catch (WireFormatException | IOException e) {
+        } catch (IOException e) {
             reason = String.valueOf(e.getMessage());
             throw e;
         } catch (RuntimeException e) {
@@ -92,11 +98,35 @@ final class SnapshotReceiver implements Incoming {
 
     /** Stores the snapshot's membership before the snapshot becomes durable, because a crash may occur in between. */
     private void settleMembers() {
-        Membership members = intake.members();
+        Membership members = membersIn(decoder.config());
         if (members == null) {
             link.proceed();
         } else {
             bridge.settle(node -> node.snapshotMembers(members), link::proceed);
+        }
+    }
+
+    /** Parses the config znode. Invalid content, which only a direct write by a superuser can produce, is ignored. */
+    static @Nullable Membership membersIn(byte @Nullable [] data) {
+        try {
+            return data == null || data.length == 0 ? null : Membership.parse(data);
+        } catch (MembershipFormatException e) {
+            LOG.warn(
+                    "{} in the leader's snapshot is not a valid membership ({}); using the membership from the leader's"
+                            + " other messages",
+                    ZnodePath.CONFIG,
+                    e.getMessage());
+            return null;
+        }
+    }
+
+    private void missingAcl(String path, long number) {
+        if (missingAcls.add(number)) {
+            LOG.warn(
+                    "In the leader's snapshot, {} refers to the missing ACL {}. Only the superuser can access this znode"
+                            + " unless a later transaction sets its ACL",
+                    path,
+                    number);
         }
     }
 

@@ -1,10 +1,15 @@
 package io.zookit.ensemble;
 
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
 import io.zookit.model.Zxid;
+import io.zookit.snapshot.SnapshotStream;
+import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.QuorumMessage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,12 +49,8 @@ final class SnapshotSender implements Outgoing {
         }
         out.write(new QuorumMessage.Snap(zxid));
         try {
-            SnapshotStream stream = new SnapshotStream(out);
-            if (zxid == 0) {
-                stream.writeInitial();
-            } else {
-                stream.write(snapshots, zxid);
-            }
+            SnapshotStream.writeTransfer(
+                    zxid == 0 ? SnapshotSender::initialState : sink -> snapshots.read(zxid, sink), out.raw());
         } catch (StorageException e) {
             // The snapshot is corrupt or on an unreadable part of the disk, so a retry would fail too.
             LOG.error(
@@ -61,6 +62,16 @@ final class SnapshotSender implements Outgoing {
         }
         written = true;
         return true;
+    }
+
+    /** Writes the initial state of every server, on which a log that starts at the first transaction is replayed. */
+    static void initialState(SnapshotSink sink) {
+        ByteBuffer empty = ByteBuffer.allocate(0);
+        PersistedStat unchanged = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        sink.node("/", empty, Acl.OPEN_UNSAFE, unchanged);
+        sink.node("/zookeeper", empty, Acl.OPEN_UNSAFE, unchanged);
+        sink.node("/zookeeper/config", empty, Acl.READ_UNSAFE, new PersistedStat(0, 0, 0, 0, 0, 0, -1, 0, 0));
+        sink.node("/zookeeper/quota", empty, Acl.OPEN_UNSAFE, unchanged);
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
-import io.zookit.zab.Unsynced;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.storage.StorageEffects;
+import io.zookit.zab.storage.Unsynced;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ import java.util.function.LongConsumer;
  * that nothing waits for runs in the background ({@link ValueWriter}). Completions are
  * reported on the event loop. Used only by the event loop, unless a method states otherwise.
  */
-final class StorageBridge {
+final class StorageBridge implements StorageEffects {
     private final EnsembleReplica replica;
     private final StoredHistory history;
     private final ValueWriter values;
@@ -45,7 +46,8 @@ final class StorageBridge {
         this.toNode = toNode;
     }
 
-    void append(long zxid, byte[] record) {
+    @Override
+    public void append(long zxid, byte[] record) {
         if (isFree()) {
             replica.log(zxid, record);
         } else {
@@ -70,26 +72,24 @@ final class StorageBridge {
         }
     }
 
-    /** Reports that the log is durable up to a zxid. Called on the log thread. */
-    void logged(long zxid) {
-        report(node -> node.appended(zxid));
-    }
-
-    void saveEpochs(long acceptedEpoch, long currentEpoch) {
+    @Override
+    public void saveEpochs(long acceptedEpoch, long currentEpoch) {
         store(() -> {
             history.saveEpochs(acceptedEpoch, currentEpoch);
             report(node -> node.epochsSaved(acceptedEpoch, currentEpoch));
         });
     }
 
-    void saveUnsynced(Unsynced unsynced) {
+    @Override
+    public void saveUnsynced(Unsynced unsynced) {
         store(() -> {
             history.saveUnsynced(unsynced);
             report(node -> node.unsyncedSaved(unsynced));
         });
     }
 
-    void saveCommitted(long zxid, long origin) {
+    @Override
+    public void saveCommitted(long zxid, long origin) {
         if (zxid == 0) {
             // The history is about to be discarded, and the old floor must not outlive it.
             values.cancel(ValueWriter.Value.COMMIT_FLOOR);
@@ -115,7 +115,8 @@ final class StorageBridge {
         });
     }
 
-    void truncate(long zxid) {
+    @Override
+    public void truncate(long zxid) {
         keptZxid = zxid;
         onLogThread(() -> {
             history.cutAfter(zxid);
@@ -123,7 +124,8 @@ final class StorageBridge {
         });
     }
 
-    void discard() {
+    @Override
+    public void discardHistory() {
         keptZxid = 0;
         onLogThread(() -> {
             history.discard();
@@ -131,7 +133,8 @@ final class StorageBridge {
         });
     }
 
-    void reload() {
+    @Override
+    public void reload() {
         afterReload = ZabNode::stateReloaded;
         if (keptZxid == 0) {
             replica.reload();

@@ -9,7 +9,8 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.MembershipFormatException;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.Reconfiguration;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ public final class StoredMembership {
         List<Membership> later = new ArrayList<>();
         try (LogReader reader = storage.log().read(Math.max(newest.version(), settledZxid()))) {
             while (reader.next()) {
-                Membership found = Membership.broughtBy(reader.zxid(), reader.record());
+                Membership found = Reconfiguration.in(reader.zxid(), reader.record());
                 if (found != null && reader.zxid() <= snapshotZxid) {
                     counts = found;
                 } else if (found != null) {

@@ -1,8 +1,8 @@
 package io.zookit.ensemble;
 
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.QuorumMessage;
 import java.io.IOException;
+import java.io.OutputStream;
 
 /**
  * The buffered output of a connection to another server, for packets and raw bytes. Not thread-safe; used only by the
@@ -12,12 +12,6 @@ public interface TransferOutput {
     /** Writes a packet. */
     void write(QuorumMessage message) throws IOException;
 
-    /** Returns the writer for raw bytes. Call {@link #flushIfLarge} regularly while using it. */
-    JuteWriter raw();
-
-    /** Sends the buffered bytes if they exceed a threshold. */
-    void flushIfLarge() throws IOException;
-
-    /** Sends the buffered bytes. */
-    void flush() throws IOException;
+    /** Returns the stream for raw bytes, which shares its buffer with the packets. */
+    OutputStream raw();
 }

@@ -7,7 +7,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
-import io.zookit.zab.FirstWrite;
+import io.zookit.zab.storage.FirstWrite;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

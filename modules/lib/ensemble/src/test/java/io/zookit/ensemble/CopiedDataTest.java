@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.zab.Membership;
-import io.zookit.zab.ZabSettings;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Set;

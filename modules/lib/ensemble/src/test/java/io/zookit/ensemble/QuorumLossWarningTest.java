@@ -3,8 +3,8 @@ package io.zookit.ensemble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.zab.Membership;
-import io.zookit.zab.Phase;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.PersistedStat;
+import io.zookit.snapshot.SnapshotDecoder;
+import io.zookit.snapshot.SnapshotFormatException;
+import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -19,9 +22,8 @@ import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.JuteWriter;
-import io.zookit.wire.QuorumMessage;
-import io.zookit.wire.WireFormatException;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -62,39 +64,18 @@ class SnapshotStreamTest {
     }
 
     private static byte[] streamed(Storage storage, long zxid) throws IOException {
-        Gathered out = new Gathered();
-        new SnapshotStream(out).write(storage.snapshots(), zxid);
-        return out.raw().toByteArray();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotStream.writeTransfer(sink -> storage.snapshots().read(zxid, sink), out);
+        return out.toByteArray();
     }
 
-    /** Raw bytes alone. */
-    private static final class Gathered implements TransferOutput {
-        private final JuteWriter writer = new JuteWriter(64);
-
-        @Override
-        public void write(QuorumMessage message) {
-            throw new AssertionError("no packet belongs there: " + message);
-        }
-
-        @Override
-        public JuteWriter raw() {
-            return writer;
-        }
-
-        @Override
-        public void flushIfLarge() {
-            // All of it is wanted.
-        }
-
-        @Override
-        public void flush() {
-            // All of it is wanted.
-        }
+    private static SnapshotDecoder decoder() {
+        return new SnapshotDecoder(Long.MAX_VALUE, (path, acl) -> {});
     }
 
-    private static Written read(byte[] bytes) {
+    private static Written read(byte[] bytes) throws IOException {
         Written written = new Written();
-        assertTrue(new SnapshotDecoder().take(ByteBuffer.wrap(bytes), written), "the stream is whole");
+        assertTrue(decoder().readTransfer(ByteBuffer.wrap(bytes), written), "the stream is whole");
         return written;
     }
 
@@ -127,10 +108,10 @@ class SnapshotStreamTest {
         assertTrue(lines.get(5).startsWith("/b "));
     }
 
-    private static @Nullable Membership members(byte[] bytes) {
-        SnapshotDecoder intake = new SnapshotDecoder();
-        assertTrue(intake.take(ByteBuffer.wrap(bytes), new Written()), "the stream is whole");
-        return intake.members();
+    private static @Nullable Membership members(byte[] bytes) throws IOException {
+        SnapshotDecoder intake = decoder();
+        assertTrue(intake.readTransfer(ByteBuffer.wrap(bytes), new Written()), "the stream is whole");
+        return SnapshotReceiver.membersIn(intake.config());
     }
 
     private static @Nullable Membership membersBehind(String config) throws IOException {
@@ -159,8 +140,8 @@ class SnapshotStreamTest {
 
     @Test
     void theInitialStateIsThatOfAFreshTree() throws IOException {
-        Gathered out = new Gathered();
-        new SnapshotStream(out).writeInitial();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotStream.writeTransfer(SnapshotSender::initialState, out);
         DataTree tree = new DataTree(new TreeOptions(true, true));
         TreeLoader loader = tree.startLoad();
         SnapshotSink sink = new SnapshotSink() {
@@ -179,7 +160,7 @@ class SnapshotStreamTest {
                 throw new AssertionError("the caller ends it");
             }
         };
-        assertTrue(new SnapshotDecoder().take(ByteBuffer.wrap(out.raw().toByteArray()), sink));
+        assertTrue(decoder().readTransfer(ByteBuffer.wrap(out.toByteArray()), sink));
         loader.finish(0);
         assertEquals(1371985504, tree.digest());
         assertEquals(new DataTree(new TreeOptions(true, true)).nodeCount(), tree.nodeCount());
@@ -203,16 +184,16 @@ class SnapshotStreamTest {
         List<String> expected = read(whole).lines;
         for (int piece : new int[] {1, 7, 100, 40_000}) {
             Written written = new Written();
-            SnapshotDecoder intake = new SnapshotDecoder();
+            SnapshotDecoder intake = decoder();
             int begin = 0;
             // One byte at a time up to where the large znode begins, whose beginning would be read again for each of
             // its bytes.
             for (int end = piece; end < whole.length && (piece > 7 || end < 1_000); end += piece) {
                 ByteBuffer arrived = ByteBuffer.wrap(whole, begin, end - begin);
-                assertFalse(intake.take(arrived, written), "the last word has not come");
+                assertFalse(intake.readTransfer(arrived, written), "the last word has not come");
                 begin = arrived.position();
             }
-            assertTrue(intake.take(ByteBuffer.wrap(whole, begin, whole.length - begin), written));
+            assertTrue(intake.readTransfer(ByteBuffer.wrap(whole, begin, whole.length - begin), written));
             assertEquals(expected, written.lines);
         }
     }
@@ -221,18 +202,18 @@ class SnapshotStreamTest {
     void streamWithAnInvalidTrailerIsRejected() throws IOException {
         byte[] bytes = sample();
         bytes[bytes.length - 1]++;
-        assertThrows(WireFormatException.class, () -> read(bytes));
+        assertThrows(SnapshotFormatException.class, () -> read(bytes));
     }
 
     @Test
     void impossibleCountsAndLengthsAreRefused() {
         JuteWriter sessions = new JuteWriter(8);
         sessions.writeInt(-5);
-        assertThrows(WireFormatException.class, () -> read(sessions.toByteArray()));
+        assertThrows(SnapshotFormatException.class, () -> read(sessions.toByteArray()));
         JuteWriter path = new JuteWriter(16);
         path.writeInt(0);
         path.writeInt(0);
         path.writeInt(Integer.MAX_VALUE);
-        assertThrows(WireFormatException.class, () -> read(path.toByteArray()));
+        assertThrows(SnapshotFormatException.class, () -> read(path.toByteArray()));
     }
 }

@@ -16,7 +16,7 @@ import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

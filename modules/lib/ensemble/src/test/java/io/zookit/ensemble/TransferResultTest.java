@@ -3,7 +3,7 @@ package io.zookit.ensemble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.spi.consensus.TransferResult;
-import io.zookit.zab.TransferOutcome;
+import io.zookit.zab.driver.TransferOutcome;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

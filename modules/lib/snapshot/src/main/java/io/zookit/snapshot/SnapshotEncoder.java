@@ -33,6 +33,10 @@ public final class SnapshotEncoder {
         out.writeInt(SnapshotLayout.MAGIC);
         out.writeInt(SnapshotLayout.VERSION);
         out.writeLong(SnapshotLayout.OURS);
+        beginBody(sessions, lists);
+    }
+
+    void beginBody(List<Session> sessions, SnapshotAclTable lists) throws IOException {
         out.writeInt(sessions.size());
         for (Session session : sessions) {
             out.writeLong(session.id());
@@ -104,6 +108,12 @@ public final class SnapshotEncoder {
      */
     public void end() throws IOException {
         endZnodes();
+        out.flush();
+    }
+
+    void endTransfer() throws IOException {
+        out.writeText(SnapshotLayout.SEAL);
+        out.writeText(SnapshotLayout.SIGNATURE);
         out.flush();
     }
 

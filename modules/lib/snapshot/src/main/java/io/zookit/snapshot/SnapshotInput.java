@@ -20,12 +20,12 @@ public final class SnapshotInput {
      * Limit of the initial allocation for a value. A corrupt length field cannot allocate more, because the array grows
      * only as data arrives.
      */
-    private static final int BELIEVED_BYTES_MAX = 1 << 20;
+    private static final int INITIAL_BYTES_MAX = 1 << 20;
 
-    private final InputStream in;
+    private final @Nullable InputStream in;
     private final long valueBytesMax;
     private final Adler32 sum = new Adler32();
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
+    private final ByteBuffer buffer;
     private int summedUpTo;
     private long offset;
 
@@ -45,6 +45,14 @@ public final class SnapshotInput {
      */
     public SnapshotInput(InputStream in, long valueBytesMax) {
         this.in = in;
+        this.buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
+        this.valueBytesMax = valueBytesMax;
+    }
+
+    /** Creates a reader without a checksum for the bytes that have arrived so far. It advances the buffer's position. */
+    SnapshotInput(ByteBuffer arrived, long valueBytesMax) {
+        this.in = null;
+        this.buffer = arrived;
         this.valueBytesMax = valueBytesMax;
     }
 
@@ -67,12 +75,10 @@ public final class SnapshotInput {
         return buffer.getLong();
     }
 
+    /** Reads a string. A null string, which an ACL entry may contain, is read as empty. */
     String readText() throws IOException {
         byte[] bytes = readData();
-        if (bytes == null) {
-            throw new SnapshotFormatException("a required string is null");
-        }
-        return new String(bytes, StandardCharsets.UTF_8);
+        return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
     }
 
     byte @Nullable [] readData() throws IOException {
@@ -88,7 +94,10 @@ public final class SnapshotInput {
     }
 
     private byte[] read(int length) throws IOException {
-        byte[] bytes = new byte[Math.min(length, BELIEVED_BYTES_MAX)];
+        if (in == null) {
+            require(length);
+        }
+        byte[] bytes = new byte[Math.min(length, INITIAL_BYTES_MAX)];
         int done = 0;
         while (done < length) {
             if (done == bytes.length) {
@@ -129,6 +138,9 @@ public final class SnapshotInput {
     }
 
     private boolean fill() throws IOException {
+        if (in == null) {
+            return false;
+        }
         sum();
         offset += buffer.position();
         buffer.compact();

@@ -13,6 +13,9 @@ package io.zookit.snapshot;
  *
  * <p>Servers before 3.6 write neither the digest nor the last zxid, and servers before 3.9 do not write the last zxid.
  * Either part can also be disabled ({@code digest.enabled}, {@code serializeLastProcessedZxid.enabled}).
+ *
+ * <p>The sessions, ACLs and znodes are the <em>body</em>. A <em>transfer</em> from a leader to a learner consists of the
+ * body and a signature, without header or seals.
  */
 final class SnapshotLayout {
     static final int MAGIC = 0x5A4B534E;
@@ -29,6 +32,9 @@ final class SnapshotLayout {
 
     /** Terminates the znodes and follows each checksum. */
     static final String SEAL = "/";
+
+    /** Ends a transfer. */
+    static final String SIGNATURE = "BenWasHere";
 
     /** The serialized path of the root znode. */
     static final String ROOT = "";

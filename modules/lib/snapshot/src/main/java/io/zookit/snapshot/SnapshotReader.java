@@ -1,16 +1,7 @@
 package io.zookit.snapshot;
 
-import io.zookit.model.Acl;
-import io.zookit.model.Id;
-import io.zookit.model.PersistedStat;
-import io.zookit.model.ZnodePath;
 import io.zookit.spi.storage.SnapshotSink;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Parses one snapshot and verifies all its checksums. Not thread-safe. */
@@ -18,15 +9,9 @@ public final class SnapshotReader {
     /** Passed as the zxid of a snapshot that has no file name and records its zxid only at its end. */
     public static final long UNNAMED = -1;
 
-    /** The approximate heap size of an ACL entry without its text. */
-    private static final int ACL_ENTRY_BYTES = 96;
-    /** The total size of all ACLs is limited to this multiple of the size limit for a single value. */
-    private static final int ALL_ACLS_FACTOR = 4;
-
     private final SnapshotInput in;
     private final long zxid;
     private final SnapshotSink sink;
-    private final Map<Long, List<Acl>> lists = new HashMap<>();
 
     /**
      * Creates a reader.
@@ -38,7 +23,6 @@ public final class SnapshotReader {
         this.in = in;
         this.zxid = zxid;
         this.sink = sink;
-        lists.put(SnapshotLayout.OPEN_ACL, Acl.OPEN_UNSAFE);
     }
 
     /**
@@ -52,74 +36,11 @@ public final class SnapshotReader {
             throw new SnapshotFormatException("the header of a snapshot (ZKSN, version 2) is missing");
         }
         boolean isOurs = in.readLong() == SnapshotLayout.OURS;
-        for (int left = count("sessions"); left > 0; left--) {
-            sink.session(in.readLong(), in.readInt());
-        }
-        readLists();
-        readNodes();
+        new SnapshotDecoder(in.valueBytesMax(), (path, acl) -> {}).readBody(in, sink);
         checkSeal("znodes");
         readEnd(isOurs);
         if (!in.isAtEnd()) {
             throw new SnapshotFormatException("unexpected data after the end of the snapshot");
-        }
-    }
-
-    private int count(String what) throws IOException {
-        int count = in.readInt();
-        if (count < 0) {
-            throw new SnapshotFormatException("a count of " + count + " " + what);
-        }
-        return count;
-    }
-
-    /**
-     * Reads the ACL table. The ACLs are held in memory before any checksum is verified, so their size is checked
-     * against the input's size limit to keep a corrupt count from exhausting the heap.
-     */
-    private void readLists() throws IOException {
-        long totalBytes = 0;
-        for (int left = count("access lists"); left > 0; left--) {
-            long number = in.readLong();
-            int entries = count("ACL entries");
-            long listBytes = (entries + 1L) * ACL_ENTRY_BYTES;
-            totalBytes += listBytes;
-            checkAclBytes(listBytes, totalBytes);
-            List<Acl> list = new ArrayList<>();
-            for (; entries > 0; entries--) {
-                long start = in.offset();
-                list.add(new Acl(in.readInt(), new Id(in.readText(), in.readText())));
-                listBytes += in.offset() - start;
-                totalBytes += in.offset() - start;
-                checkAclBytes(listBytes, totalBytes);
-            }
-            lists.put(number, List.copyOf(list));
-        }
-    }
-
-    private void checkAclBytes(long listBytes, long totalBytes) throws SnapshotFormatException {
-        if (listBytes > in.valueBytesMax() || totalBytes / ALL_ACLS_FACTOR > in.valueBytesMax()) {
-            throw new SnapshotFormatException("the ACLs at offset " + in.offset() + " exceed the memory limit");
-        }
-    }
-
-    private void readNodes() throws IOException {
-        String path;
-        while (!(path = in.readText()).equals(SnapshotLayout.SEAL)) {
-            byte[] data = in.readData();
-            // Apache ZooKeeper may omit an ACL that was first used during the snapshot. Log replay restores it.
-            List<Acl> list = lists.getOrDefault(in.readLong(), Acl.NOBODY);
-            PersistedStat stat = new PersistedStat(
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readInt(),
-                    in.readInt(),
-                    in.readInt(),
-                    in.readLong(),
-                    in.readLong());
-            String complete = path.isEmpty() ? ZnodePath.ROOT : path;
-            sink.node(complete, data == null ? null : ByteBuffer.wrap(data), list, stat);
         }
     }
 

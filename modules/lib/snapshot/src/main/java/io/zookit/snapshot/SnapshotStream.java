@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotStream {
     private final Consumer<SnapshotSink> content;
     private final long zxid;
-    private final List<Session> sessions = new ArrayList<>();
+    private final List<Session> sessions;
     private final SnapshotAclTable lists = new SnapshotAclTable();
     private final long length;
 
@@ -36,11 +37,11 @@ public final class SnapshotStream {
         Count count = new Count();
         SnapshotEncoder encoder = new SnapshotEncoder(count);
         try {
-            content.accept(new Nodes(encoder, true));
+            sessions = new Pass(lists::of, encoder).over(content).sessions;
             encoder.head(sessions, lists);
             encoder.end(zxid, null);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("cannot compute the length of the snapshot", impossible);
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot compute the length of the snapshot", failure);
         }
         this.length = count.bytes;
     }
@@ -58,37 +59,54 @@ public final class SnapshotStream {
     public void writeTo(OutputStream out) throws IOException {
         SnapshotEncoder encoder = new SnapshotEncoder(out);
         encoder.head(sessions, lists);
-        Nodes nodes = new Nodes(encoder, false);
-        try {
-            content.accept(nodes);
-        } catch (UncheckedIOException failure) {
-            throw failure.getCause();
-        }
-        encoder.end(zxid, nodes.digest);
+        encoder.end(zxid, new Pass(lists::of, encoder).over(content).digest);
     }
 
-    /** Forwards znodes to an encoder. */
-    private final class Nodes implements SnapshotSink {
-        private final SnapshotEncoder encoder;
-        private final boolean first;
+    /** Writes a snapshot in the form that follows a SNAP packet, and flushes the stream. */
+    public static void writeTransfer(Consumer<SnapshotSink> content, OutputStream out) throws IOException {
+        SnapshotAclTable table = new SnapshotAclTable();
+        ToLongFunction<List<Acl>> numbers =
+                acl -> acl.equals(Acl.OPEN_UNSAFE) ? SnapshotLayout.OPEN_ACL : table.of(acl);
+        SnapshotEncoder encoder = new SnapshotEncoder(out);
+        encoder.beginBody(new Pass(numbers, null).over(content).sessions, table);
+        new Pass(numbers, encoder).over(content);
+        encoder.endTransfer();
+        out.flush();
+    }
+
+    /** One pass over a snapshot. Collects the sessions, numbers the ACLs, and writes the znodes if it has an encoder. */
+    private static final class Pass implements SnapshotSink {
+        private final ToLongFunction<List<Acl>> numbers;
+        private final @Nullable SnapshotEncoder encoder;
+        private final List<Session> sessions = new ArrayList<>();
         private @Nullable Long digest;
 
-        Nodes(SnapshotEncoder encoder, boolean first) {
+        Pass(ToLongFunction<List<Acl>> numbers, @Nullable SnapshotEncoder encoder) {
+            this.numbers = numbers;
             this.encoder = encoder;
-            this.first = first;
         }
 
-        @Override
-        public void session(long id, int timeoutMillis) {
-            if (first) {
-                sessions.add(new Session(id, timeoutMillis));
+        Pass over(Consumer<SnapshotSink> content) throws IOException {
+            try {
+                content.accept(this);
+                return this;
+            } catch (UncheckedIOException failure) {
+                throw failure.getCause();
             }
         }
 
         @Override
+        public void session(long id, int timeoutMillis) {
+            sessions.add(new Session(id, timeoutMillis));
+        }
+
+        @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+            long number = numbers.applyAsLong(acl);
             try {
-                encoder.node(path, data, lists.of(acl), stat);
+                if (encoder != null) {
+                    encoder.node(path, data, number, stat);
+                }
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

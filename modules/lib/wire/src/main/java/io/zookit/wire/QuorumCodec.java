@@ -2,6 +2,7 @@ package io.zookit.wire;
 
 import io.zookit.model.Id;
 import io.zookit.model.Zxid;
+import io.zookit.wire.QuorumMessage.ChannelRequest;
 import io.zookit.wire.QuorumMessage.TouchedSession;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,8 +36,6 @@ public final class QuorumCodec {
 
     // Zookit extensions, well above the packet types of Apache ZooKeeper.
     private static final int SESSION_FENCING = 1001;
-    private static final int RENEW_LEASES = 1002;
-    private static final int LEASES_RENEWED = 1003;
     private static final int HEARTBEAT = 1004;
     private static final int MEMBER_UPDATE = 1005;
     private static final int MEMBER_STATES = 1006;
@@ -162,9 +161,7 @@ public final class QuorumCodec {
                 JuteReader reader = JuteReader.of(required(data, "INFORMANDACTIVATE"));
                 yield new QuorumMessage.InformAndActivate(zxid, reader.readLong(), reader.readRaw(reader.remaining()));
             }
-            case SESSION_FENCING -> new QuorumMessage.SessionFencing(Zxid.epoch(zxid));
-            case RENEW_LEASES -> new QuorumMessage.RenewLeases(touched(required(data, "RENEWLEASES")));
-            case LEASES_RENEWED -> new QuorumMessage.LeasesRenewed(sessionIds(required(data, "LEASESRENEWED")));
+            case SESSION_FENCING -> new QuorumMessage.SessionFencing(Zxid.epoch(zxid), channelTypes(data));
             case HEARTBEAT ->
                 new QuorumMessage.Heartbeat(
                         Math.max(JuteReader.of(required(data, "HEARTBEAT")).readInt(), 0));
@@ -177,7 +174,7 @@ public final class QuorumCodec {
             case RELAY_CHANNEL ->
                 new QuorumMessage.RelayChannel(
                         JuteReader.of(required(data, "RELAYCHANNEL")).readInt());
-            default -> new QuorumMessage.Unknown(type);
+            default -> channelMessage(type, data);
         };
     }
 
@@ -220,13 +217,27 @@ public final class QuorumCodec {
         return members;
     }
 
-    private static List<Long> sessionIds(byte[] data) {
-        JuteReader reader = JuteReader.of(data);
-        List<Long> ids = new ArrayList<>(data.length / Long.BYTES);
+    private static List<Integer> channelTypes(byte @Nullable [] data) {
+        JuteReader reader = JuteReader.of(data == null ? new byte[0] : data);
+        List<Integer> types = new ArrayList<>();
         while (reader.remaining() > 0) {
-            ids.add(reader.readLong());
+            types.add(reader.readInt());
         }
-        return ids;
+        return types;
+    }
+
+    private static QuorumMessage channelMessage(int packetType, byte @Nullable [] data) {
+        int type = packetType & ~1;
+        if (!ChannelRequest.isType(type)) {
+            return new QuorumMessage.Unknown(packetType);
+        }
+        byte[] body = required(data, "channel");
+        boolean request = type == packetType;
+        // The lease messages have no error response, so a malformed one closes the connection.
+        if (type == ChannelRequest.LEASES && body.length % (request ? TOUCHED_SESSION_BYTES : Long.BYTES) != 0) {
+            throw new WireFormatException("a lease packet has an invalid length of " + body.length + " bytes");
+        }
+        return request ? new ChannelRequest(type, body) : new QuorumMessage.ChannelResponse(type, body);
     }
 
     private static QuorumMessage revalidation(byte[] data) {
@@ -252,13 +263,11 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.Ping ping) {
             bare(writer, PING, ping.zxid());
         } else if (message instanceof QuorumMessage.Pong pong) {
-            writeSessions(writer, PING, pong.zxid(), pong.sessions());
-        } else if (message instanceof QuorumMessage.RenewLeases renew) {
-            writeSessions(writer, RENEW_LEASES, NO_ZXID, renew.sessions());
-        } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
-            head(writer, LEASES_RENEWED, NO_ZXID, renewed.refused().size() * Long.BYTES);
-            renewed.refused().forEach(writer::writeLong);
-            noIds(writer);
+            writePong(writer, pong.zxid(), pong.sessions());
+        } else if (message instanceof ChannelRequest request) {
+            data(writer, request.type(), NO_ZXID, request.body());
+        } else if (message instanceof QuorumMessage.ChannelResponse response) {
+            data(writer, response.type() + 1, NO_ZXID, response.body());
         } else if (message instanceof QuorumMessage.Heartbeat heartbeat) {
             writeInt(writer, HEARTBEAT, NO_ZXID, heartbeat.timeoutMillis());
         } else if (message instanceof QuorumMessage.RelayChannel relay) {
@@ -301,7 +310,10 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.UpToDate) {
             bare(writer, UP_TO_DATE, NO_ZXID);
         } else if (message instanceof QuorumMessage.SessionFencing fencing) {
-            bare(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0));
+            List<Integer> types = fencing.channelTypes();
+            head(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0), types.isEmpty() ? -1 : types.size() * 4);
+            types.forEach(writer::writeInt);
+            noIds(writer);
         } else if (message instanceof QuorumMessage.MemberUpdate update) {
             writeMembers(writer, MEMBER_UPDATE, List.of(update.state()));
         } else if (message instanceof QuorumMessage.MemberStates states) {
@@ -342,8 +354,8 @@ public final class QuorumCodec {
         }
     }
 
-    private static void writeSessions(JuteWriter writer, int type, long zxid, List<TouchedSession> sessions) {
-        head(writer, type, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
+    private static void writePong(JuteWriter writer, long zxid, List<TouchedSession> sessions) {
+        head(writer, PING, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
         for (TouchedSession session : sessions) {
             writer.writeLong(session.sessionId());
             writer.writeInt(session.timeoutMillis());

@@ -132,26 +132,35 @@ public sealed interface QuorumMessage {
     record Revalidated(long sessionId, boolean valid) implements QuorumMessage {}
 
     /**
-     * Leader to learner, directly before {@link UpToDate}: this leader logs every session move as a transaction and accepts {@link RenewLeases}. A
-     * Zookit extension, sent only to a learner that has set {@link LearnerInfo#SESSION_FENCING}.
+     * Leader to learner, directly before {@link UpToDate}: this leader logs every session move as a transaction and
+     * accepts {@link ChannelRequest}. A Zookit extension, sent only to a learner that has set
+     * {@link LearnerInfo#SESSION_FENCING}.
      *
      * @param previousEpoch the leader's current epoch at the time it was elected; no transaction was committed in any
      *     epoch between that epoch and the new epoch
+     * @param channelTypes the accepted request types other than leases. A member without the channel ignores this list,
+     *     and does not pass it on to its observers
      */
-    record SessionFencing(long previousEpoch) implements QuorumMessage {}
+    record SessionFencing(long previousEpoch, List<Integer> channelTypes) implements QuorumMessage {
+        /** Returns whether a learner that has received this message may send a request. */
+        public boolean accepts(ChannelRequest request) {
+            return request.type() == ChannelRequest.LEASES || channelTypes.contains(request.type());
+        }
+    }
 
-    /**
-     * Learner to leader: renew the leases (time-limited permissions to serve a session) of these sessions and restart
-     * their timeouts. A Zookit extension, sent only after {@link SessionFencing}.
-     */
-    record RenewLeases(List<TouchedSession> sessions) implements QuorumMessage {}
+    /** Learner to leader: a request for the leader's pipeline. {@code type} is the packet type. */
+    record ChannelRequest(int type, byte[] body) implements QuorumMessage {
+        /** The type of a request to renew session leases. */
+        public static final int LEASES = 1002;
 
-    /**
-     * Leader to learner: the response to the oldest {@link RenewLeases}, sent after a quorum has confirmed the leader.
-     *
-     * @param refused the ids of the sessions that were not renewed, because they are unknown or closing
-     */
-    record LeasesRenewed(List<Long> refused) implements QuorumMessage {}
+        /** Returns whether a packet type is reserved for channel requests. */
+        public static boolean isType(int type) {
+            return type == LEASES || (type >= 2000 && type < 3000 && type % 2 == 0);
+        }
+    }
+
+    /** Leader to learner: the response to the oldest {@link ChannelRequest}. The packet type is {@code type + 1}. */
+    record ChannelResponse(int type, byte[] body) implements QuorumMessage {}
 
     /**
      * Either direction: the sender is alive. This and the next four messages are Zookit extensions, negotiated with

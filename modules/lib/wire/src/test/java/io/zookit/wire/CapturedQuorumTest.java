@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -157,19 +158,24 @@ class CapturedQuorumTest {
     }
 
     @Test
-    void extensionPacketsAreReadAsTheyWereWritten() {
-        for (QuorumMessage message : List.of(
-                new QuorumMessage.SessionFencing(7),
-                new QuorumMessage.RenewLeases(List.of()),
-                new QuorumMessage.RenewLeases(
-                        List.of(new QuorumMessage.TouchedSession(-5, 4_000), new QuorumMessage.TouchedSession(6, 1))),
-                new QuorumMessage.LeasesRenewed(List.of()),
-                new QuorumMessage.LeasesRenewed(List.of(-5L, 6L)))) {
+    void channelPacketsHaveAFixedEncoding() {
+        assertPacket("000003e9 0000000700000000 ffffffff", new QuorumMessage.SessionFencing(7, List.of()));
+        assertPacket("000003e9 0000000700000000 00000004 000007d0", new QuorumMessage.SessionFencing(7, List.of(2000)));
+        assertPacket("000003ea ffffffffffffffff 00000000", new QuorumMessage.ChannelRequest(1002, new byte[0]));
+        assertPacket("000003eb ffffffffffffffff 00000000", new QuorumMessage.ChannelResponse(1002, new byte[0]));
+        assertPacket("000007d1 ffffffffffffffff 00000001 09", new QuorumMessage.ChannelResponse(2000, new byte[] {9}));
+        QuorumMessage truncatedLease = new QuorumMessage.ChannelRequest(1002, new byte[1]);
+        assertThrows(
+                WireFormatException.class, () -> assertPacket("000003ea ffffffffffffffff 00000001 00", truncatedLease));
+    }
+
+    private static void assertPacket(String withoutIds, QuorumMessage message) {
+        String hex = withoutIds.replace(" ", "") + "ffffffff";
+        QuorumMessage read = QuorumCodec.read(ByteBuffer.wrap(HexFormat.of().parseHex(hex)), DATA_BYTES_MAX);
+        for (QuorumMessage each : List.of(message, read)) {
             JuteWriter writer = new JuteWriter(64);
-            QuorumCodec.write(writer, message);
-            ByteBuffer bytes = ByteBuffer.wrap(writer.toByteArray());
-            assertEquals(message, QuorumCodec.read(bytes, DATA_BYTES_MAX));
-            assertFalse(bytes.hasRemaining());
+            QuorumCodec.write(writer, each);
+            assertEquals(hex, HexFormat.of().formatHex(writer.toByteArray()));
         }
     }
 

@@ -5,10 +5,30 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
-import java.util.List;
+import io.zookit.zab.driver.LearnerCounts;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.driver.TransferOutcome;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.election.Election;
+import io.zookit.zab.leader.Leading;
+import io.zookit.zab.learner.LearnerRole;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.MembershipStatus;
+import io.zookit.zab.role.ActiveRole;
+import io.zookit.zab.role.RetryPolicy;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.storage.StorageEffects;
+import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.storage.Unsynced;
+import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.MemberDirectory;
+import io.zookit.zab.tracker.MembershipTracker;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +44,18 @@ import org.jspecify.annotations.Nullable;
  * the reason. Incorrect use by the local server throws {@link IllegalStateException}. Not thread-safe.
  */
 public final class ZabNode {
-    private final Core core;
+    private final ZabEffects effects;
+    private final NodeClock clock;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final MemberDirectory directory;
+    private final EarlyLearners earlyLearners;
+    private final Roles roles;
+    private final ActiveRole inactive = new ActiveRole();
+    private @Nullable MembershipStatus status;
     private boolean started;
+    private boolean stopped;
 
     /**
      * Creates a node that is not started yet.
@@ -34,10 +64,25 @@ public final class ZabNode {
      * @param membership the active membership known to this server
      * @param stored the state loaded from disk
      * @param seed the seed for the jitter of retry delays
-     * @param effects the receiver of the effects
+     * @param disk the receiver of the storage effects
+     * @param effects the receiver of all other effects
      */
-    public ZabNode(ZabSettings settings, Membership membership, StoredState stored, long seed, ZabEffects effects) {
-        core = new Core(settings, membership, stored, seed, effects);
+    public ZabNode(
+            ZabSettings settings,
+            Membership membership,
+            StoredState stored,
+            long seed,
+            StorageEffects disk,
+            ZabEffects effects) {
+        this.effects = effects;
+        clock = new NodeClock(settings);
+        storage = new LocalStorage(settings, clock, effects, disk, stored);
+        members = new MembershipTracker(settings, effects, storage, membership, this::statusChanged);
+        election = new Election(settings, clock, effects, storage, members, stored, this::role);
+        directory = new MemberDirectory(settings, effects, members);
+        earlyLearners = new EarlyLearners(effects);
+        RetryPolicy retries = new RetryPolicy(settings, clock, seed);
+        roles = new Roles(settings, clock, effects, storage, members, election, directory, retries, earlyLearners);
     }
 
     /**
@@ -47,7 +92,7 @@ public final class ZabNode {
      */
     public void recoveredMembership(Membership proposed) {
         Check.state(!started, "a recovered membership must be set before the start");
-        core.proposedMembership(proposed);
+        members.proposed(proposed);
     }
 
     // ---- time
@@ -56,10 +101,11 @@ public final class ZabNode {
     public void start(long nowMillis) {
         Check.state(!started, "a node is started once");
         started = true;
-        core.nowMillis(nowMillis);
-        core.floor.saveIfDue();
-        core.effects.electionStarted("this server has started");
-        core.role().enter();
+        clock.advanceTo(nowMillis);
+        storage.stalls().tick();
+        storage.floor().saveIfDue();
+        effects.electionStarted("this server has started");
+        roles.look();
     }
 
     /**
@@ -68,91 +114,100 @@ public final class ZabNode {
      * @param nowMillis the time of any monotonic clock
      */
     public void tick(long nowMillis) {
-        core.nowMillis(nowMillis);
+        clock.advanceTo(nowMillis);
+        storage.stalls().tick();
         if (isRunning()) {
-            core.floor.saveIfDue();
-            core.role().tick();
+            storage.floor().saveIfDue();
+            role().tick();
         }
     }
 
     /** Returns when {@link #tick} is next due if no other event occurs, or {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineMillis() {
         return isRunning()
-                ? Math.min(core.role().nextDeadlineMillis(), core.floor.nextDeadlineMillis())
+                ? Math.min(role().nextDeadlineMillis(), storage.floor().nextDeadlineMillis())
                 : Long.MAX_VALUE;
     }
 
     private boolean isRunning() {
-        return started && !core.isStopped();
+        return started && !stopped;
+    }
+
+    private ActiveRole role() {
+        return roles.current();
+    }
+
+    /** Returns the receiver of events. Before the start and after a failure, it ignores them. */
+    private ActiveRole running() {
+        return stopped ? inactive : role();
     }
 
     // ---- election links
 
     /** Reports that an election link to a server was established, possibly replacing an older one. */
     public void electionLinkUp(long serverId) {
-        core.election.linkUp(serverId);
+        election.linkUp(serverId);
         if (isRunning()) {
             if (state() != PeerState.LOOKING) {
                 // Send a vote immediately. The peer may not accept the link until the first bytes arrive, because those
                 // bytes show whether the peer must authenticate this server.
-                core.election.sendNotification(serverId);
+                election.sendNotification(serverId);
             }
-            core.role().electionLinksChanged(serverId, true);
+            role().electionLinksChanged(serverId, true);
         }
     }
 
     /** Reports that the election link to a server was closed. */
     public void electionLinkDown(long serverId) {
-        core.election.linkDown(serverId);
-        if (isRunning()) {
-            core.role().electionLinksChanged(serverId, false);
-        }
+        election.linkDown(serverId);
+        running().electionLinksChanged(serverId, false);
     }
 
     /** Delivers a vote. {@code serverId} identifies the peer of the link, which need not be a member. */
     public void voteReceived(long serverId, ElectionNotification vote) {
-        if (!isRunning() || serverId == core.serverId()) {
+        if (!isRunning() || serverId == members.self()) {
             return;
         }
-        core.election.recordOrigin(serverId, vote);
-        if (core.emptyHistory.yieldsTo(serverId, vote)) {
-            core.discardHistory(serverId);
+        election.peers().update(serverId, vote);
+        if (election.emptyHistory().yieldsTo(serverId, vote, state() == PeerState.LOOKING)) {
+            roles.discardHistory(serverId);
         }
         boolean looking = state() == PeerState.LOOKING;
-        if (core.election.hasForeignHistory(serverId) || core.election.hasForeignHistory(vote.leader())) {
+        if (election.peers().hasForeignHistory(serverId) || election.peers().hasForeignHistory(vote.leader())) {
             foreignHistoryVoted(serverId, vote, looking);
             return;
         }
         if (looking) {
             adoptNewerMembership(vote.config());
         }
-        if (!core.isVoter(serverId)) {
-            if (core.election.mayRespond(serverId, vote)) {
-                core.election.sendNotification(serverId);
+        if (!members.isVoter(serverId)) {
+            if (election.mayRespond(serverId, vote)) {
+                election.sendNotification(serverId);
             }
             return;
         }
-        core.election.recordNotification(serverId, vote);
-        core.role().voteReceived(serverId, vote);
+        election.recordNotification(serverId, vote);
+        role().voteReceived(serverId, vote);
         // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
         // the voter, in an endless loop.
-        boolean mayRespond = vote.state() == PeerState.LOOKING && core.isVoter(core.serverId());
-        if (Election.isProbe(vote) || (mayRespond && (!looking || vote.round() < core.election.round()))) {
-            core.election.sendNotification(serverId);
+        boolean mayRespond = vote.state() == PeerState.LOOKING && members.isVoter(members.self());
+        if (Election.isProbe(vote) || (mayRespond && (!looking || vote.round() < election.round()))) {
+            election.sendNotification(serverId);
         } else if (vote.state() == PeerState.LOOKING && isLeftBehind(serverId, vote)) {
-            core.election.sendNotification(serverId);
+            election.sendNotification(serverId);
         }
     }
 
     /**
-     * Handles a vote whose sender or candidate has data from a different ensemble (see {@link HistoryOrigin}). The vote
+     * Handles a vote whose sender or candidate has data from a different ensemble (see {@code HistoryOrigin}). The vote
      * is not counted.
      */
     private void foreignHistoryVoted(long serverId, ElectionNotification vote, boolean looking) {
         if (looking) {
-            core.floor.meetsForeignHistory(core.election.hasForeignHistory(serverId) ? serverId : vote.leader());
-        } else if (vote.state() == PeerState.LOOKING && core.isVoter(core.serverId())) {
-            core.election.sendNotification(serverId);
+            long foreign = election.peers().hasForeignHistory(serverId) ? serverId : vote.leader();
+            storage.floor().meetsForeignHistory(foreign, election.peers().hasNoWrites(foreign));
+        } else if (vote.state() == PeerState.LOOKING && members.isVoter(members.self())) {
+            election.sendNotification(serverId);
         }
     }
 
@@ -161,23 +216,21 @@ public final class ZabNode {
      * former member that the voter can reach, and then no other server would send the new membership to that voter.
      */
     private boolean isLeftBehind(long serverId, ElectionNotification vote) {
-        if (core.isVoter(core.serverId()) || !core.settings.reconfigEnabled()) {
+        if (members.isVoter(members.self()) || !members.reconfigEnabled()) {
             return false;
         }
         Membership theirs = membershipIn(vote.config());
-        return theirs != null
-                && theirs.version() < core.membership().version()
-                && core.election.mayRespond(serverId, vote);
+        return theirs != null && theirs.version() < members.active().version() && election.mayRespond(serverId, vote);
     }
 
     /** Adopts a newer membership from a vote, since a reconfiguration may have been missed. Ignores malformed text. */
     private void adoptNewerMembership(byte @Nullable [] config) {
-        Membership theirs = core.settings.reconfigEnabled() ? membershipIn(config) : null;
+        Membership theirs = members.reconfigEnabled() ? membershipIn(config) : null;
         // Votes carry only committed memberships, so adopt the sender's membership even if this server still records
         // that membership as uncommitted.
-        if (theirs != null && theirs.version() > core.membership().version()) {
-            core.adopt(theirs);
-            core.become(new Looking(core));
+        if (theirs != null && theirs.version() > members.active().version()) {
+            members.adopt(theirs);
+            roles.look();
         }
     }
 
@@ -198,32 +251,31 @@ public final class ZabNode {
      */
     public void learnerLinkUp(long link) {
         Check.state(link > 0 && link <= Integer.MAX_VALUE, "the id of a learner's link must be a positive int");
-        if (isRunning()) {
-            core.learnerLinkUp(link);
-        } else {
-            core.effects.closeLink(link, "this server has stopped");
+        if (!isRunning()) {
+            effects.closeLink(link, "this server has stopped");
+        } else if (role().learners().isPresent()) {
+            role().learners().orElseThrow().add(link);
+        } else if (state() != PeerState.LOOKING || !earlyLearners.add(link)) {
+            effects.closeLink(link, "this server does not lead");
         }
     }
 
     /** Reports that the link requested by {@link ZabEffects#connectLeader} is established. */
     public void leaderLinkUp(long link) {
-        if (isRunning()) {
-            core.role().leaderLinkUp(link);
-        }
+        running().leaderLinkUp(link);
     }
 
     /** Reports that a link was closed or could not be established. Unknown links are ignored. */
     public void linkDown(long link) {
-        if (isRunning()) {
-            core.forgetEarlyLearner(link);
-            core.role().linkDown(link);
-        }
+        earlyLearners.remove(link);
+        running().learners().ifPresent(learners -> learners.remove(link, "the connection was closed"));
+        running().leaderLinkDown(link);
     }
 
     /** Delivers a message. Messages from a link that the node has closed are ignored. */
     public void received(long link, QuorumMessage message) {
-        if (isRunning() && !core.keepForLater(link, message)) {
-            core.role().received(link, message);
+        if (isRunning() && !earlyLearners.buffer(link, message)) {
+            role().received(link, message);
         }
     }
 
@@ -232,54 +284,55 @@ public final class ZabNode {
      * the disk has caught up. During that time the driver must limit how much it reads.
      */
     public boolean keepsReceived() {
-        return isRunning() && (core.log.isBusy() || (core.log.isBacklogFull() && core.role() instanceof LearnerRole));
+        return isRunning()
+                && (storage.log().isBusy() || (storage.log().isBacklogFull() && role() instanceof LearnerRole));
     }
 
     // ---- storage; each event completes an effect, in the order of the effects
 
     /** Reports that the log is durable up to {@code zxid}. */
     public void appended(long zxid) {
-        if (isRunning() && core.log.appended(zxid)) {
-            core.storage.moved(core.nowMillis());
-            core.role().durableChanged();
+        if (isRunning() && storage.log().appended(zxid)) {
+            storage.stalls().progressed();
+            role().durableChanged();
         }
     }
 
     /** Reports that these epochs are durable. */
     public void epochsSaved(long acceptedEpoch, long currentEpoch) {
         if (isRunning()) {
-            core.epochs.saved(acceptedEpoch, currentEpoch);
-            core.storage.moved(core.nowMillis());
-            core.role().durableChanged();
+            storage.epochs().saved(acceptedEpoch, currentEpoch);
+            storage.stalls().progressed();
+            role().durableChanged();
         }
     }
 
     /** Reports that a commit floor is durable. An epoch may have had to wait for it, so this counts as progress. */
     public void committedSaved() {
-        core.storage.moved(core.nowMillis());
+        storage.stalls().progressed();
     }
 
     /** Reports that the sync mark, which records an incomplete synchronization with a leader, is durable. */
     public void unsyncedSaved(Unsynced unsynced) {
         if (isRunning()) {
-            core.syncMark.saved(unsynced);
-            core.role().durableChanged();
+            storage.syncMark().saved(unsynced);
+            role().durableChanged();
         }
     }
 
     /** Reports that the log was truncated and now ends at {@code lastZxid}, as verified by reading it. */
     public void truncated(long lastZxid) {
         if (isRunning()) {
-            core.log.truncated(lastZxid);
-            core.forgetProposedAfter(lastZxid);
+            storage.log().truncated(lastZxid);
+            members.truncated(lastZxid);
         }
     }
 
     /** Reports that the replica's state has been rebuilt from the snapshot and the log. */
     public void stateReloaded() {
         if (isRunning()) {
-            core.log.reloaded();
-            core.role().logReplaced();
+            storage.log().reloaded();
+            role().logReplaced();
         }
     }
 
@@ -289,37 +342,36 @@ public final class ZabNode {
      * snapshot durable. Otherwise a learner whose membership is older than its history could elect a leader together
      * with removed servers, and lose later transactions.
      */
-    public void snapshotMembers(Membership members) {
+    public void snapshotMembers(Membership next) {
         if (isRunning()
-                && core.settings.reconfigEnabled()
-                && members.version() > core.membership().version()) {
-            core.role().decided(members);
+                && members.reconfigEnabled()
+                && next.version() > members.active().version()) {
+            if (role() instanceof LearnerRole learner) {
+                learner.adopt(next);
+            } else {
+                members.adopt(next);
+            }
         }
     }
 
-    /** Reports that the leader's snapshot has replaced the local snapshots and state. The log is empty. */
-    public void snapshotInstalled(long zxid) {
-        snapshotInstalled(zxid, true);
-    }
-
     /**
-     * Like {@link #snapshotInstalled(long)}, for a driver that has inspected the snapshot.
+     * Reports that the leader's snapshot has replaced the local snapshots and state. The log is empty.
      *
      * @param hasWrites whether a client has changed any of the snapshot's znodes
      */
     public void snapshotInstalled(long zxid, boolean hasWrites) {
         if (isRunning()) {
-            core.log.installed(zxid, hasWrites);
-            core.forgetProposed();
-            core.role().logReplaced();
+            storage.log().installed(zxid, hasWrites);
+            members.proposed(null);
+            role().logReplaced();
         }
     }
 
     /** Reports that the leader's snapshot was not installed. The local data is unchanged. */
     public void snapshotAbandoned() {
         if (isRunning()) {
-            core.log.abandoned();
-            core.role().logReplaced();
+            storage.log().abandoned();
+            role().logReplaced();
         }
     }
 
@@ -328,25 +380,21 @@ public final class ZabNode {
      * {@link #snapshotAbandoned} follows.
      */
     public void snapshotWithoutData() {
-        if (isRunning() && core.role() instanceof LearnerRole learning) {
-            core.floor.meetsEmpty(learning.leader());
+        if (isRunning() && role() instanceof LearnerRole learning) {
+            storage.floor().meetsEmpty(learning.leader());
         }
     }
 
     /** Reports that a snapshot has been completely sent to a learner. Ignored for closed links. */
     public void snapshotSent(long link, long zxid) {
-        if (isRunning()) {
-            core.role().snapshotSent(link, zxid);
-        }
+        running().synchronization().ifPresent(sync -> sync.snapshotSent(link, zxid));
     }
 
     /**
      * Reports that the transactions requested by {@link ZabEffects#sendLog} have been sent. Ignored for closed links.
      */
     public void logSent(long link) {
-        if (isRunning()) {
-            core.role().logSent(link);
-        }
+        running().synchronization().ifPresent(sync -> sync.logSent(link));
     }
 
     /**
@@ -356,26 +404,28 @@ public final class ZabNode {
      * @param zxid the last zxid sent
      */
     public void logIsLong(long link, long zxid) {
-        if (isRunning()) {
-            core.role().logIsLong(link, zxid);
-        }
+        running().synchronization().ifPresent(sync -> sync.logIsLong(link, zxid));
     }
 
-    /** Reports that the start of the log has been purged; see {@link History#afterZxid}. */
+    /** Reports that the start of the log has been purged; see {@code History.afterZxid}. */
     public void purged(long afterZxid) {
         if (isRunning()) {
-            core.log.purged(afterZxid);
+            storage.log().purged(afterZxid);
         }
     }
 
     /** Reports a storage failure. The node leaves its role and stops permanently. */
     public void storageFailed(String reason) {
-        core.stop("the storage failed: " + reason);
+        failed("the storage failed: " + reason);
     }
 
     /** Reports a fatal failure outside the storage. The node leaves its role and stops permanently. */
     public void failed(String reason) {
-        core.stop(reason);
+        if (!stopped) {
+            roles.stop();
+            stopped = true;
+            effects.stopped(reason);
+        }
     }
 
     // ---- replica
@@ -395,94 +445,29 @@ public final class ZabNode {
      *     pending; both are bugs in the caller
      */
     public boolean propose(long zxid, byte[] record) {
-        return isRunning() && core.role().propose(zxid, record);
+        return running().propose(zxid, record);
     }
 
     /**
-     * Reports that the replica has applied all transactions up to {@code zxid}. The node only asserts that this zxid is
-     * in the log, and takes no other action.
+     * Sends a Request, a Revalidate or a ChannelRequest to the leader's replica; see {@link ZabEffects#deliver}. Ignored
+     * unless this server is a serving learner whose leader accepts the message.
      */
-    public void applied(long zxid) {
-        if (isRunning()) {
-            core.applied(zxid);
-        }
+    public void request(QuorumMessage request) {
+        running().request(request);
     }
 
     /**
-     * Starts a sync for a client of this leader, so that the client can read the results of all earlier writes.
-     * {@link ZabEffects#synced} follows, in order, unless the role changes.
-     *
-     * <p>On a learner, use {@link #forward} instead.
+     * Sends the leader's response to a learner or, except for Revalidated, to {@link ZabEffects#LOCAL}. Revalidated is
+     * sent immediately. A ChannelResponse waits until a quorum has confirmed this leader, and a Sync also until all
+     * earlier proposals are committed. A waiting response is dropped if the role ends.
      */
-    public void sync() {
-        if (isRunning()) {
-            core.role().sync();
-        }
-    }
-
-    /** Starts a sync on the leader for a learner's client. The response is sent to the learner. */
-    public void syncFor(long link) {
-        if (isRunning()) {
-            core.role().syncFor(link);
-        }
-    }
-
-    /**
-     * Forwards a client request, which may be a sync, to the leader. Ignored unless this server is a serving learner.
-     */
-    public void forward(QuorumMessage.Request request) {
-        if (isRunning()) {
-            core.role().forward(request);
-        }
-    }
-
-    /** Requests that the leader revalidate a session. Ignored unless this server is a serving learner. */
-    public void revalidate(long sessionId, int timeoutMillis) {
-        if (isRunning()) {
-            core.role().revalidate(sessionId, timeoutMillis);
-        }
-    }
-
-    /** Sends the leader's response to a learner's revalidation request. */
-    public void revalidated(long link, long sessionId, boolean valid) {
-        if (isRunning()) {
-            core.role().revalidated(link, sessionId, valid);
-        }
+    public void respond(long link, QuorumMessage response) {
+        running().respond(link, response);
     }
 
     /** Records session activity on a learner. It is reported to the leader with the next ping response. */
     public void touched(long sessionId, int timeoutMillis) {
-        if (isRunning()) {
-            core.role().touched(sessionId, timeoutMillis);
-        }
-    }
-
-    /**
-     * Requests session leases (time-limited permissions to serve a session) from the leader. Call only on a learner.
-     * {@link ZabEffects#leasesRenewed} follows unless the role changes.
-     */
-    public void renewLeases(List<QuorumMessage.TouchedSession> sessions) {
-        if (isRunning()) {
-            core.role().renewLeases(sessions);
-        }
-    }
-
-    /**
-     * Sends the response to {@link ZabEffects#leasesRequested} once a quorum has confirmed this leader. Call only on
-     * the leader.
-     */
-    public void confirmLeasesFor(long link, List<Long> refused) {
-        if (isRunning()) {
-            core.role().confirmLeases(link, refused);
-        }
-    }
-
-    /**
-     * Confirms leases for the leader's own clients. {@link ZabEffects#leasesRenewed} follows once a quorum has
-     * confirmed this leader.
-     */
-    public void confirmLeases(List<Long> refused) {
-        confirmLeasesFor(SyncRounds.LOCAL, refused);
+        running().touched(sessionId, timeoutMillis);
     }
 
     /**
@@ -491,11 +476,9 @@ public final class ZabNode {
      * @param attributes a result of {@link io.zookit.wire.MemberState#validate}
      */
     public void publishAttributes(SortedMap<String, String> attributes) {
-        if (!attributes.equals(core.directory.own().attributes())) {
-            core.directory.ownAttributes(attributes);
-            if (isRunning()) {
-                core.role().attributesChanged();
-            }
+        if (!attributes.equals(directory.own().attributes())) {
+            directory.ownAttributes(attributes);
+            running().attributesChanged();
         }
     }
 
@@ -505,43 +488,39 @@ public final class ZabNode {
      * @param callback called once, during this or a later event; must not call the node
      */
     public void transferLeadership(long target, Consumer<TransferOutcome> callback) {
-        if (isRunning()) {
-            core.role().transferLeadership(target, callback);
-        } else {
-            callback.accept(TransferOutcome.NOT_LEADER);
-        }
+        running().transferLeadership(target, callback);
     }
 
     // ---- state for monitoring and tests
 
     /** Returns the role. {@link #phase} shows whether the node is already serving in it. */
     public PeerState state() {
-        return core.role().state();
+        return role().state();
     }
 
     /** Returns the protocol phase. */
     public Phase phase() {
-        return core.role().phase();
+        return role().phase();
     }
 
     /** Returns the durable accepted epoch, the latest that this server has promised to a leader. */
     public long acceptedEpoch() {
-        return core.epochs.durableAccepted();
+        return storage.epochs().durableAccepted();
     }
 
     /** Returns the durable current epoch, the latest that this server has taken part in. */
     public long currentEpoch() {
-        return core.epochs.durableCurrent();
+        return storage.epochs().durableCurrent();
     }
 
     /** Returns the leader's id, which may be this server's, or {@link Membership#NO_SERVER} while LOOKING. */
     public long leader() {
-        return core.role().leader();
+        return role().leader();
     }
 
     /** Returns the server from which this one receives transactions: the leader, or for an observer possibly a follower. */
     public long upstream() {
-        return core.role().upstream();
+        return role().upstream();
     }
 
     /**
@@ -549,39 +528,51 @@ public final class ZabNode {
      * that is looking for a leader probes silent voters every second.
      */
     public SortedSet<Long> votersSilentSince(long millis) {
-        return core.election.votersSilentSince(millis);
+        return election.votersSilentSince(millis);
     }
 
     /** Returns the counts of the followers and observers that are connected to this server. */
     public LearnerCounts learnerCounts() {
-        return core.role().learnerCounts();
+        int syncs = role() instanceof Leading leading ? leading.pendingSyncs() : 0;
+        return role().learners().map(learners -> learners.counts(syncs)).orElse(LearnerCounts.NONE);
     }
 
     /** Returns the server ids of the synchronized observers that are connected to this server, by link id. */
     public Map<Long, Long> syncedObservers() {
-        return core.role().syncedObservers();
+        return role().learners().map(Learners::syncedObservers).orElse(Map.of());
     }
 
     /** Returns the last appended zxid, which need not be durable yet. */
     public long lastZxid() {
-        return core.log.lastZxid();
+        return storage.log().lastZxid();
     }
 
     /** Returns the zxid last passed to {@link ZabEffects#commit}, or 0 before the first commit. */
     public long committedZxid() {
-        return core.committedZxid();
+        return storage.committedZxid();
     }
 
     /** Returns the active membership. */
     public Membership membership() {
-        return core.membership();
+        return members.active();
     }
 
     /**
-     * Returns the ensemble status against which a {@link MembershipChange} is validated. The same object is returned
+     * Returns the ensemble status against which a {@code MembershipChange} is validated. The same object is returned
      * until the status changes.
      */
-    public MembershipStatus standing() {
-        return core.standing();
+    public MembershipStatus status() {
+        if (status == null) {
+            Membership newest = members.newest();
+            boolean leads = state() == PeerState.LEADING && phase() == Phase.BROADCAST;
+            SortedSet<Long> synced = leads ? role().learners().orElseThrow().synced() : new TreeSet<>();
+            status = new MembershipStatus(members.active(), newest == members.active() ? null : newest, synced);
+        }
+        return status;
+    }
+
+    private void statusChanged() {
+        status = null;
+        role().membersChanged();
     }
 }

@@ -11,6 +11,11 @@ import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.History;
+import io.zookit.zab.storage.StoredState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -327,7 +332,7 @@ class CapturedExchangeTest {
         void begin(long serverId, Membership known, StoredState stored) {
             membership = known;
             ZabSettings settings = ZabSettings.of(serverId, 2000, 10, 5).withReconfig(reconfig);
-            node = new ZabNode(settings, known, stored, 1, this);
+            node = new ZabNode(settings, known, stored, 1, this, this);
             node.start(0);
         }
 
@@ -408,17 +413,16 @@ class CapturedExchangeTest {
 
         @Override
         public void installSnapshot(long from, long zxid) {
-            events.add(() -> node.snapshotInstalled(zxid));
+            events.add(() -> node.snapshotInstalled(zxid, true));
         }
 
         @Override
-        public void synced() {
-            synced++;
-        }
-
-        @Override
-        public void revalidated(long sessionId, boolean valid) {
-            revalidated.add(Long.toHexString(sessionId) + " " + valid);
+        public void deliver(long link, QuorumMessage message) {
+            if (message instanceof QuorumMessage.Sync) {
+                synced++;
+            } else if (message instanceof QuorumMessage.Revalidated response) {
+                revalidated.add(Long.toHexString(response.sessionId()) + " " + response.valid());
+            }
         }
 
         @Override

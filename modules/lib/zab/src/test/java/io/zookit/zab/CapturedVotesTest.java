@@ -10,6 +10,10 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.StoredState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -151,7 +155,7 @@ class CapturedVotesTest {
 
         Voter(long id, ElectionNotification withConfig, StoredState stored) {
             membership = Membership.parse(new String(withConfig.config(), StandardCharsets.UTF_8));
-            node = new ZabNode(ZabSettings.of(id, 2000, 10, 5), membership, stored, 1, this);
+            node = new ZabNode(ZabSettings.of(id, 2000, 10, 5), membership, stored, 1, this, this);
             node.start(0);
         }
 

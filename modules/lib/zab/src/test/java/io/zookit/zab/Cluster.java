@@ -5,7 +5,14 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.wire.QuorumMessage.TouchedSession;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.History;
+import io.zookit.zab.storage.StorageEffects;
+import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.storage.Unsynced;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +30,9 @@ import java.util.stream.Collectors;
  * what must hold after every step. The simulator is the place for cruelty; this is a first look.
  */
 final class Cluster {
+    /** The type of a channel request to which the leader responds with the same body. */
+    static final int ECHO = 2000;
+
     static final int TICK_MILLIS = 200;
 
     final Map<Long, Server> servers = new TreeMap<>();
@@ -64,7 +74,7 @@ final class Cluster {
         boolean cut;
     }
 
-    final class Server implements ZabEffects {
+    final class Server implements ZabEffects, StorageEffects {
         final long id;
         final TreeMap<Long, byte[]> durableLog = new TreeMap<>();
         long snapshotZxid;
@@ -91,6 +101,7 @@ final class Cluster {
         long servedEpoch;
         long proposed;
         int synced;
+        final List<QuorumMessage> delivered = new ArrayList<>();
 
         Server(long id) {
             this.id = id;
@@ -108,11 +119,12 @@ final class Cluster {
             long last = durableLog.isEmpty() ? snapshotZxid : durableLog.lastKey();
             applied = 0;
             ZabSettings settings = template.withServerId(id)
-                    .withHeartbeatTimeout(heartbeatTimeouts.getOrDefault(id, template.heartbeatTimeoutMillis()));
+                    .withHeartbeatTimeout(
+                            heartbeatTimeouts.getOrDefault(id, template.timing().heartbeat()));
             // The operator says only once that all begin with nothing.
             EmptyVote emptyVote = current == 0 && last == 0 ? EmptyVote.ALWAYS : EmptyVote.AMONG_EMPTY;
             StoredState stored = new StoredState(accepted, current, extent(last), emptyVote, unsynced);
-            node = new ZabNode(settings, membership, stored, random.nextLong(), this);
+            node = new ZabNode(settings, membership, stored, random.nextLong(), this, this);
             node.start(now);
             for (Server other : servers.values()) {
                 if (other != this && other.up) {
@@ -334,7 +346,7 @@ final class Cluster {
                 snapshotContent.clear();
                 snapshotContent.putAll(content);
                 snapshotZxid = zxid;
-                later(() -> node.snapshotInstalled(zxid));
+                later(() -> node.snapshotInstalled(zxid, true));
             });
         }
 
@@ -384,12 +396,18 @@ final class Cluster {
         }
 
         @Override
-        public void request(long link, QuorumMessage.Request request) {
-            if (request.opCode() == 9) {
-                later(() -> node.syncFor(link));
-            } else {
-                later(() -> propose(new String(request.body())));
+        public void deliver(long link, QuorumMessage message) {
+            delivered.add(message);
+            if (message instanceof QuorumMessage.Sync) {
+                synced++;
+            } else if (message instanceof QuorumMessage.ChannelRequest echo) {
+                later(() -> node.respond(link, new QuorumMessage.ChannelResponse(echo.type(), echo.body())));
             }
+        }
+
+        @Override
+        public List<Integer> channelTypes() {
+            return List.of(ECHO);
         }
 
         void propose(String text) {
@@ -397,20 +415,6 @@ final class Cluster {
                 proposed++;
             }
         }
-
-        @Override
-        public void synced() {
-            synced++;
-        }
-
-        @Override
-        public void touched(long link, List<TouchedSession> sessions) {}
-
-        @Override
-        public void revalidate(long link, long sessionId, int timeoutMillis) {}
-
-        @Override
-        public void revalidated(long sessionId, boolean valid) {}
 
         @Override
         public void membershipChanged(Membership membership) {}

@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.LearnerCounts;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -98,7 +103,7 @@ class ClusterTest {
                 assertEquals(LearnerCounts.NONE, server.node.learnerCounts());
             }
         }
-        leader.node.sync();
+        leader.node.respond(ZabEffects.LOCAL, new QuorumMessage.Sync());
         assertEquals(1, leader.node.learnerCounts().pendingSyncs());
         cluster.run(100);
         assertEquals(0, leader.node.learnerCounts().pendingSyncs());
@@ -109,10 +114,32 @@ class ClusterTest {
     }
 
     @Test
+    void anObserverMasterRelaysOnlyAnnouncedChannelTypes() {
+        Membership members = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer");
+        Cluster cluster =
+                new Cluster(1, members, SETTINGS.withHeartbeatTimeout(0).withObserverMasters(true));
+        cluster.servers.values().forEach(Cluster.Server::start);
+        cluster.run(20_000);
+        Cluster.Server observer = cluster.servers.get(3L);
+        Cluster.Server master = cluster.servers.get(observer.node.upstream());
+        assertEquals(PeerState.FOLLOWING, master.served);
+        for (Cluster.Server server : List.of(observer, master)) {
+            server.delivered.clear();
+            server.node.request(new QuorumMessage.ChannelRequest(Cluster.ECHO + 2, new byte[0]));
+            server.node.request(new QuorumMessage.ChannelRequest(Cluster.ECHO, new byte[] {(byte) server.id}));
+        }
+        cluster.run(1000);
+        for (Cluster.Server server : List.of(observer, master)) {
+            assertEquals(1, server.delivered.size());
+            assertEquals(server.id, ((QuorumMessage.ChannelResponse) server.delivered.get(0)).body()[0]);
+        }
+    }
+
+    @Test
     void aServerAloneLeadsItself() {
         Cluster cluster = started(4, Membership.parse("server.7=a:1:2"));
         cluster.leader().propose("one");
-        cluster.leader().node.sync();
+        cluster.leader().node.respond(ZabEffects.LOCAL, new QuorumMessage.Sync());
         cluster.run(100);
         assertEquals(Zxid.of(1, 1), cluster.servers.get(7L).applied);
         assertEquals(1, cluster.servers.get(7L).synced);

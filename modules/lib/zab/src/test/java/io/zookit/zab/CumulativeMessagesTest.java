@@ -3,6 +3,7 @@ package io.zookit.zab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.ZabSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

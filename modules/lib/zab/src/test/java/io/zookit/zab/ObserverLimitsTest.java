@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.wire.PeerState;
+import io.zookit.zab.driver.ObserverLimits;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;

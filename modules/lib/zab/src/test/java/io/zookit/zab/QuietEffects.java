@@ -3,11 +3,15 @@ package io.zookit.zab;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.wire.QuorumMessage.TouchedSession;
-import java.util.List;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.StorageEffects;
+import io.zookit.zab.storage.Unsynced;
 
 /** Effects that a test does not care for. */
-class QuietEffects implements ZabEffects {
+public class QuietEffects implements ZabEffects, StorageEffects {
+    public QuietEffects() {}
+
     @Override
     public void sendVote(long serverId, ElectionNotification vote) {}
 
@@ -54,19 +58,7 @@ class QuietEffects implements ZabEffects {
     public void roleChanged(PeerState role, long epoch, long leader) {}
 
     @Override
-    public void request(long link, QuorumMessage.Request request) {}
-
-    @Override
-    public void synced() {}
-
-    @Override
-    public void touched(long link, List<TouchedSession> sessions) {}
-
-    @Override
-    public void revalidate(long link, long sessionId, int timeoutMillis) {}
-
-    @Override
-    public void revalidated(long sessionId, boolean valid) {}
+    public void deliver(long link, QuorumMessage message) {}
 
     @Override
     public void membershipChanged(Membership membership) {}

@@ -1,5 +1,7 @@
 package io.zookit.zab;
 
+import static io.zookit.zab.TranscriptText.LEASES_RENEWED;
+import static io.zookit.zab.TranscriptText.RENEW_LEASES;
 import static io.zookit.zab.TranscriptText.name;
 import static io.zookit.zab.TranscriptText.number;
 import static io.zookit.zab.TranscriptText.text;
@@ -13,8 +15,17 @@ import io.zookit.wire.JuteWriter;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.wire.QuorumMessage.TouchedSession;
 import io.zookit.wire.TxnCodec;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.FirstWrite;
+import io.zookit.zab.storage.History;
+import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.zab.storage.StorageEffects;
+import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.storage.Unsynced;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  *   vote 2 LOOKING 3 1/5 round 1 epoch 1 members 2/2 1 2 3 · from -1 NEWLEADER 3 members 2/2 1 2 3
  * </pre>
  */
-final class Transcript implements ZabEffects {
+final class Transcript implements ZabEffects, StorageEffects {
     private final List<String> effects = new ArrayList<>();
     private ZabNode node;
     private Membership membership;
@@ -88,7 +99,7 @@ final class Transcript implements ZabEffects {
             case "truncated" -> node.truncated(zxid(words[1]));
             case "reloaded" -> node.stateReloaded();
             case "snapshot-members" -> node.snapshotMembers(named(words, 1));
-            case "installed" -> node.snapshotInstalled(zxid(words[1]));
+            case "installed" -> node.snapshotInstalled(zxid(words[1]), true);
             case "abandoned" -> node.snapshotAbandoned();
             case "snapshot-sent" -> node.snapshotSent(number(words[1]), zxid(words[2]));
             case "log-sent" -> node.logSent(number(words[1]));
@@ -101,15 +112,15 @@ final class Transcript implements ZabEffects {
                     effects.add("refused");
                 }
             }
-            case "sync" -> node.sync();
-            case "sync-for" -> node.syncFor(number(words[1]));
-            case "forward" -> node.forward(new QuorumMessage.Request(1, 1, 1, new byte[0], null));
-            case "revalidate" -> node.revalidate(number(words[1]), 4000);
-            case "revalidated" -> node.revalidated(number(words[1]), number(words[2]), true);
+            case "sync" -> node.respond(ZabEffects.LOCAL, new QuorumMessage.Sync());
+            case "sync-for" -> node.respond(number(words[1]), new QuorumMessage.Sync());
+            case "forward" -> node.request(new QuorumMessage.Request(1, 1, 1, new byte[0], null));
+            case "revalidate" -> node.request(new QuorumMessage.Revalidate(number(words[1]), 4000));
+            case "revalidated" -> node.respond(number(words[1]), new QuorumMessage.Revalidated(number(words[2]), true));
             case "touched" -> node.touched(number(words[1]), 4000);
-            case "renew" -> node.renewLeases(List.of(new TouchedSession(number(words[1]), 4000)));
-            case "confirm" -> node.confirmLeases(List.of());
-            case "confirm-for" -> node.confirmLeasesFor(number(words[1]), List.of());
+            case "renew" -> node.request(RENEW_LEASES);
+            case "confirm" -> node.respond(LOCAL, LEASES_RENEWED);
+            case "confirm-for" -> node.respond(number(words[1]), LEASES_RENEWED);
             case "look" ->
                 effects.add(node.state() + " " + node.phase() + ", last " + text(node.lastZxid()) + ", committed "
                         + text(node.committedZxid()) + ", accepted " + node.acceptedEpoch() + ", current "
@@ -158,7 +169,7 @@ final class Transcript implements ZabEffects {
         fencing = options.containsKey("fencing");
         floor = options.containsKey("committed");
         reconfig = options.containsKey("reconfig");
-        node = new ZabNode(settings, membership, stored, 1, this);
+        node = new ZabNode(settings, membership, stored, 1, this, this);
     }
 
     private static long firstWrite(String text) {
@@ -258,9 +269,9 @@ final class Transcript implements ZabEffects {
             case "PING" -> new QuorumMessage.Ping(zxid(words[3]));
             case "PONG" -> new QuorumMessage.Pong(zxid(words[3]), List.of());
             case "SYNC" -> new QuorumMessage.Sync();
-            case "SESSIONFENCING" -> new QuorumMessage.SessionFencing(number(words[3]));
-            case "RENEWLEASES" -> new QuorumMessage.RenewLeases(List.of());
-            case "LEASESRENEWED" -> new QuorumMessage.LeasesRenewed(List.of());
+            case "SESSIONFENCING" -> new QuorumMessage.SessionFencing(number(words[3]), List.of());
+            case "RENEWLEASES" -> RENEW_LEASES;
+            case "LEASESRENEWED" -> LEASES_RENEWED;
             case "REQUEST" -> new QuorumMessage.Request(5, 1, (int) number(words[3]), new byte[0], null);
             case "REVALIDATE" -> new QuorumMessage.Revalidate(number(words[3]), 4000);
             case "REVALIDATED" -> new QuorumMessage.Revalidated(number(words[3]), true);
@@ -376,45 +387,24 @@ final class Transcript implements ZabEffects {
     }
 
     @Override
-    public void request(long link, QuorumMessage.Request request) {
-        effects.add("request " + request.opCode() + " of " + link);
-    }
-
-    @Override
-    public void synced() {
-        effects.add("synced");
-    }
-
-    @Override
-    public void touched(long link, List<TouchedSession> sessions) {
-        effects.add("touched by " + link + ": " + sessions.size());
-    }
-
-    @Override
-    public void revalidate(long link, long sessionId, int timeoutMillis) {
-        effects.add("revalidate " + sessionId + " of " + link);
-    }
-
-    @Override
-    public void revalidated(long sessionId, boolean valid) {
-        effects.add("revalidated " + sessionId + " " + valid);
-    }
-
-    @Override
-    public void sessionFencingEnabled(long previousEpoch) {
-        if (fencing) {
-            effects.add("fencing after epoch " + previousEpoch);
+    public void deliver(long link, QuorumMessage message) {
+        if (message instanceof QuorumMessage.Request request) {
+            effects.add("request " + request.opCode() + " of " + link);
+        } else if (message instanceof QuorumMessage.Sync) {
+            effects.add("synced");
+        } else if (message instanceof QuorumMessage.Pong pong) {
+            effects.add("touched by " + link + ": " + pong.sessions().size());
+        } else if (message instanceof QuorumMessage.Revalidate request) {
+            effects.add("revalidate " + request.sessionId() + " of " + link);
+        } else if (message instanceof QuorumMessage.Revalidated response) {
+            effects.add("revalidated " + response.sessionId() + " " + response.valid());
+        } else if (message instanceof QuorumMessage.SessionFencing announced && fencing) {
+            effects.add("fencing after epoch " + announced.previousEpoch());
+        } else if (message == RENEW_LEASES) {
+            effects.add("leases requested by " + link);
+        } else if (message == LEASES_RENEWED) {
+            effects.add("leases renewed");
         }
-    }
-
-    @Override
-    public void leasesRequested(long link, List<TouchedSession> sessions) {
-        effects.add("leases requested by " + link);
-    }
-
-    @Override
-    public void leasesRenewed(List<Long> refused) {
-        effects.add("leases renewed");
     }
 
     @Override

@@ -2,10 +2,14 @@ package io.zookit.zab;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.membership.Membership;
 import java.util.Locale;
 
 /** How messages, zxids and ids are written in transcripts. */
 final class TranscriptText {
+    static final QuorumMessage RENEW_LEASES = new QuorumMessage.ChannelRequest(1002, new byte[0]);
+    static final QuorumMessage LEASES_RENEWED = new QuorumMessage.ChannelResponse(1002, new byte[0]);
+
     private TranscriptText() {}
 
     static String text(QuorumMessage message) {
@@ -41,6 +45,8 @@ final class TranscriptText {
             return "PING " + text(ping.zxid());
         } else if (message instanceof QuorumMessage.Pong pong) {
             return "PONG " + text(pong.zxid()) + " sessions " + pong.sessions().size();
+        } else if (message == RENEW_LEASES || message == LEASES_RENEWED) {
+            return message == RENEW_LEASES ? "RENEWLEASES" : "LEASESRENEWED";
         }
         return message.getClass().getSimpleName().toUpperCase(Locale.ROOT);
     }

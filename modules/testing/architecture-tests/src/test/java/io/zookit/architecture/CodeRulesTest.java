@@ -20,6 +20,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -311,6 +313,39 @@ class CodeRulesTest {
     @Test
     void packagesAreFreeOfCycles() {
         slices().matching("io.zookit.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** Reason: an object that holds the protocol's parts, and that they hold in turn, would let each part change everything. */
+    @Test
+    void zabClassesAreFreeOfCycles() {
+        SliceAssignment byFile = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return within(type.getPackageName(), "io.zookit.zab")
+                        ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the source files of zab";
+            }
+        };
+        slices().assignedFrom(byFile).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** Reason: the state of a role ends with the role only if no other part can hold it. */
+    @Test
+    void onlyTheNodeDependsOnTheLeaderAndLearnerRoles() {
+        for (String role : List.of("io.zookit.zab.leader", "io.zookit.zab.learner")) {
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackages("io.zookit.zab", role)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(role)
+                    .check(CLASSES);
+        }
     }
 
     /** Reason: a rule that sees nothing holds always. */

@@ -55,7 +55,13 @@ class LayoutRulesTest {
             Map.entry("zab", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry(
                     "ensemble",
-                    Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.zab", "org.slf4j")),
+                    Set.of(
+                            "io.zookit.spi",
+                            "io.zookit.model",
+                            "io.zookit.wire",
+                            "io.zookit.zab",
+                            "io.zookit.snapshot",
+                            "org.slf4j")),
             Map.entry("config", Set.of("io.zookit.wire")),
             Map.entry("kernel", Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.config", "org.slf4j")),
             Map.entry(
@@ -100,6 +106,7 @@ class LayoutRulesTest {
                             "io.zookit.session",
                             "io.zookit.zab",
                             "io.zookit.ensemble",
+                            "io.zookit.snapshot",
                             "io.zookit.pipeline",
                             "io.zookit.spi",
                             "io.zookit.disk",
@@ -270,7 +277,7 @@ class LayoutRulesTest {
     /**
      * Reason: one door per module. The contracts have one package for each kind of plugin; plugins have no door at all. The launchers
      * have none either: an exported package of Apache's name would keep Apache's client out of programs and plugins. What is exported to
-     * a single module by its name is no door.
+     * a single module by its name is no door. In zab, the types that the node shares with its driver must lie below the node's package.
      */
     @Test
     void aModuleExportsOnePackageAndAPluginNone() {
@@ -281,7 +288,8 @@ class LayoutRulesTest {
                     .filter(each -> !each.isQualified())
                     .count();
             boolean closed = part.plugin() || part.name().equals("launchers");
-            boolean right = closed ? exports == 0 : part.name().equals("spi") || exports == 1 || doors == 1;
+            boolean right =
+                    closed ? exports == 0 : Set.of("spi", "zab").contains(part.name()) || exports == 1 || doors == 1;
             if (!right) {
                 violations.add(part + " exports " + part.descriptor().exports());
             }

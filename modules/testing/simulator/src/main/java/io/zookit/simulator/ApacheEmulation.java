@@ -62,7 +62,7 @@ final class ApacheEmulation {
         earlier.addLast(early);
         if (early) {
             world.trace(server.id(), "revalidates early", sessionId, 0);
-            process.member().revalidated(learner, sessionId, true);
+            process.member().revalidateEarly(learner, sessionId);
         }
     }
 

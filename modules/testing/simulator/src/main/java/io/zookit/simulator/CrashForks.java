@@ -10,7 +10,7 @@ import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.wire.Quorum;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.ensemble.MemberLinks;
 import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The leader election connections of one simulated server process, one to each other server. The server with the higher
  * id connects, and retries until it succeeds.
  */
-final class ElectionLinks {
+final class ElectionLinks implements MemberLinks.Votes {
     private static final long RETRY_MICROS_MIN = 20_000;
     private static final long RETRY_MICROS_MAX = 300_000;
     private static final int REFUSED_PERCENT = 5;
@@ -81,7 +82,8 @@ final class ElectionLinks {
                         vote.state(), vote.leader(), 0, vote.round(), 0, vote.version(), vote.config());
     }
 
-    void send(long peer, ElectionNotification vote) {
+    @Override
+    public void send(long peer, ElectionNotification vote) {
         Link link = links.get(peer);
         if (link != null) {
             link.connection.send(link.dialer, world.options.encoded() ? Messages.copy(vote) : vote);
@@ -89,7 +91,8 @@ final class ElectionLinks {
     }
 
     /** Starts connecting to a peer, unless a link exists or is being established. */
-    void connect(long peer) {
+    @Override
+    public void connect(long peer) {
         if (links.containsKey(peer) || !dialing.add(peer)) {
             return;
         }

@@ -4,7 +4,7 @@ import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.PeerState;
-import io.zookit.zab.ZabSettings;
+import io.zookit.zab.driver.ZabSettings;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;

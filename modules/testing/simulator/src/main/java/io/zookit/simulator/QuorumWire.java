@@ -3,12 +3,13 @@ package io.zookit.simulator;
 import io.zookit.ensemble.Incoming;
 import io.zookit.ensemble.Outgoing;
 import io.zookit.ensemble.TransferLink;
+import io.zookit.ensemble.TransferOutput;
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.storage.GatheredBytes;
 import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.wire.QuorumMessage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -236,7 +237,12 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     }
 
     /** Sends the packets of a transfer immediately, and collects raw bytes to be sent in parts. */
-    private final class Output extends GatheredBytes {
+    private final class Output extends ByteArrayOutputStream implements TransferOutput {
+        @Override
+        public Output raw() {
+            return this;
+        }
+
         @Override
         public void write(QuorumMessage message) {
             if (message instanceof QuorumMessage.Snap) {

@@ -1,7 +1,9 @@
 package io.zookit.simulator;
 
+import io.zookit.ensemble.MemberLinks;
 import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.wire.QuorumMessage;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -9,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of one simulated server process to its leader, or to its followers and observers. */
-final class QuorumWires {
+final class QuorumWires implements MemberLinks {
     private static final int REFUSED_PERCENT = 4;
 
     private final World world;
@@ -27,8 +29,8 @@ final class QuorumWires {
         this.chance = chance;
     }
 
-    @Nullable
-    QuorumWire get(long name) {
+    @Override
+    public @Nullable QuorumWire transfer(long name) {
         return wires.get(name);
     }
 
@@ -42,7 +44,9 @@ final class QuorumWires {
         return wires.remove(wire.name(), wire);
     }
 
-    void dial(long name, long peer) {
+    @Override
+    public void connectLeader(long name, long peer) {
+        world.trace(server.id(), "dials leader", peer, name);
         SimulatedServer other = world.server(peer);
         dialing.add(name);
         world.agenda.in(world.network.latencyMicros(server.machine(), other.machine()), () -> {
@@ -97,7 +101,19 @@ final class QuorumWires {
         return count;
     }
 
-    void close(long name) {
+    @Override
+    public void send(long link, QuorumMessage message) {
+        QuorumWire wire = wires.get(link);
+        if (wire != null) {
+            wire.send(message);
+        }
+    }
+
+    @Override
+    public void close(long name, String reason) {
+        world.trace(server.id(), "closes link", name, 0);
+        world.checkers.dispatch(checker -> checker.closes(server, name, reason));
+        world.trace.log("link " + name + " of server " + server.id() + ": " + reason);
         dialing.remove(name);
         QuorumWire wire = wires.remove(name);
         if (wire != null) {

@@ -36,6 +36,7 @@ final class Replica {
     private final World world;
     private final SimulatedServer server;
     private final ServerProcess process;
+    private final ObservedExpiry expiry;
     private final SimulatedWorkers workers;
     private final SimulatedTransport transport;
     private final Pipeline pipeline;
@@ -58,11 +59,11 @@ final class Replica {
         this.process = process;
         transport = new SimulatedTransport(process);
         workers = new SimulatedWorkers(world, server, process, transport, chance);
-        ObservedExpiry expiry = new ObservedExpiry(world, server);
+        expiry = new ObservedExpiry(world, server);
         Access access = new Access();
         PipelineParts parts = new PipelineParts(
                 transport,
-                new SimulatedConsensus(world, server, process, expiry),
+                process.member(),
                 process.plugin(),
                 expiry,
                 List.of(access),
@@ -105,6 +106,10 @@ final class Replica {
                 return super.nextLong() ^ salt;
             }
         };
+    }
+
+    ObservedExpiry expiry() {
+        return expiry;
     }
 
     void start() {

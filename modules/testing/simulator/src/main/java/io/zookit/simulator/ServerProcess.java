@@ -1,7 +1,5 @@
 package io.zookit.simulator;
 
-import io.zookit.ensemble.EnsembleMember;
-import io.zookit.ensemble.LatestMembershipStatus;
 import io.zookit.ensemble.MemberParts;
 import io.zookit.ensemble.MemberSettings;
 import io.zookit.ensemble.MembershipListener;
@@ -16,8 +14,8 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.SteppedThreads;
-import io.zookit.zab.Membership;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.membership.Membership;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -43,7 +41,7 @@ final class ServerProcess implements StorageListener {
     private final ElectionLinks election;
     private final QuorumWires quorum;
     private final ApacheEmulation apache;
-    private final EnsembleMember member;
+    private final SimulatedConsensus member;
     private final Replica replica;
     private final Deque<Runnable> events = new ArrayDeque<>();
     /** The pipeline's requests to the member during the current cycle. */
@@ -90,12 +88,13 @@ final class ServerProcess implements StorageListener {
         replica = new Replica(world, server, this, chance.named("replica"));
     }
 
-    private EnsembleMember member(SimulationOptions options) {
+    private SimulatedConsensus member(SimulationOptions options) {
         Membership configured = Ensemble.membership(options);
         MemberSettings settings =
                 new MemberSettings(Ensemble.settings(server.id(), options), configured, false, false, true);
         MemberParts parts = new MemberParts(
-                new MemberWires(world, server, election, quorum),
+                election,
+                quorum,
                 this::report,
                 this::request,
                 server.clock(),
@@ -117,7 +116,7 @@ final class ServerProcess implements StorageListener {
                         // The configuration of a simulated server is never written.
                     }
                 });
-        return new EnsembleMember(settings, parts, new LatestMembershipStatus(configured));
+        return new SimulatedConsensus(world, server, this, settings, parts);
     }
 
     /**
@@ -142,7 +141,7 @@ final class ServerProcess implements StorageListener {
         return Objects.requireNonNull(node, "the process has started");
     }
 
-    EnsembleMember member() {
+    SimulatedConsensus member() {
         return member;
     }
 
@@ -325,7 +324,7 @@ final class ServerProcess implements StorageListener {
                 guarded(events.removeFirst());
             }
             if (notifiesCycleEnd && goesOn()) {
-                guarded(member::released);
+                guarded(member::afterCycle);
             }
         } while (!events.isEmpty() && goesOn());
         if (!dead && !ending) {
@@ -335,7 +334,7 @@ final class ServerProcess implements StorageListener {
             guarded(replica::reportApplied);
         }
         if (!dead && !ending) {
-            guarded(member::endRound);
+            guarded(member::endCycle);
         }
         if (ticked && !dead && !paused && !ending) {
             ticked = false;

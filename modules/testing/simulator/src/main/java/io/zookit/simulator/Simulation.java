@@ -4,8 +4,8 @@ import io.zookit.model.Zxid;
 import io.zookit.simulator.check.Violation;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipStatus;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.MembershipStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -275,7 +275,7 @@ public final class Simulation {
                 ? server.id() + " is down"
                 : server.id() + " " + process.node().state() + " "
                         + process.node().phase() + " " + process.storage().epochs() + " " + process.replica()
-                        + members(process.node().standing());
+                        + members(process.node().status());
     }
 
     /** Describes a server's membership. Together with the last zxids, this explains why there is no leader. */

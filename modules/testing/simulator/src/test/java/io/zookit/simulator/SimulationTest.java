@@ -102,7 +102,7 @@ class SimulationTest {
             "Sync",
             "moves",
             "abandons",
-            "LeasesRenewed",
+            "ChannelResponse",
             "fault STRANDED_REQUESTS",
             "session moved",
             "allowed",

@@ -1,6 +1,8 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.consensus.zab.Sockets.Target;
+import io.zookit.ensemble.EnsembleMember;
+import io.zookit.ensemble.MemberLinks;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ElectionGreeting;
@@ -30,20 +32,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The state is used only by the event loop. Handshakes run on separate threads.
  */
-final class ElectionLinks {
+final class ElectionLinks implements MemberLinks.Votes {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLinks.class);
 
     /** The maximum number of pending handshakes. It applies separately to incoming and outgoing connections. */
     private static final int STRANGERS_MAX = 64;
-
-    /** Receives link events on the event loop. */
-    interface Events {
-        void up(long serverId);
-
-        void down(long serverId);
-
-        void vote(long serverId, ElectionNotification vote);
-    }
 
     private final EnsembleSettings settings;
     private final PeerAddresses peerAddresses;
@@ -52,7 +45,8 @@ final class ElectionLinks {
     private final PeerThreads threads;
     private final EventLoop loop;
     private final ServerClock clock;
-    private final Events events;
+    private final EnsembleMember member;
+    private final MemberComparison comparison;
     private final Map<Long, ElectionLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
 
@@ -73,7 +67,7 @@ final class ElectionLinks {
             PeerThreads threads,
             EventLoop loop,
             ServerClock clock,
-            Events events) {
+            EnsembleMember member) {
         this.settings = settings;
         this.peerAddresses = peerAddresses;
         this.sockets = sockets;
@@ -81,7 +75,8 @@ final class ElectionLinks {
         this.threads = threads;
         this.loop = loop;
         this.clock = clock;
-        this.events = events;
+        this.member = member;
+        this.comparison = new MemberComparison(peerAddresses);
     }
 
     /** Closes the link to a member whose address has changed. */
@@ -93,12 +88,12 @@ final class ElectionLinks {
         ElectionLink older = links.remove(serverId);
         if (older != null) {
             older.close();
-            events.down(serverId);
+            member.dispatch(node -> node.electionLinkDown(serverId));
         }
     }
 
-    /** Sends a vote if there is a link to the server. */
-    void send(long serverId, ElectionNotification vote) {
+    @Override
+    public void send(long serverId, ElectionNotification vote) {
         ElectionLink link = links.get(serverId);
         if (link != null) {
             link.send(vote);
@@ -106,7 +101,8 @@ final class ElectionLinks {
     }
 
     /** Starts connecting to a server. The new link replaces any existing one. */
-    void connect(long serverId) {
+    @Override
+    public void connect(long serverId) {
         List<Target> targets = peerAddresses.election(serverId);
         if (!targets.isEmpty() && !dialing.containsKey(serverId)) {
             dial(serverId, targets);
@@ -300,7 +296,7 @@ final class ElectionLinks {
             if (older != null) {
                 older.close();
             }
-            events.up(serverId);
+            member.dispatch(node -> node.electionLinkUp(serverId));
             // If one server is reachable, the others may be reachable too.
             dialing.values().forEach(Dial::again);
         });
@@ -309,13 +305,14 @@ final class ElectionLinks {
     private void arrived(ElectionLink link, ElectionNotification vote) {
         link.handled();
         if (links.get(link.serverId()) == link) {
-            events.vote(link.serverId(), vote);
+            comparison.compare(link.serverId(), vote.config());
+            member.dispatch(node -> node.voteReceived(link.serverId(), vote));
         }
     }
 
     private void ended(ElectionLink link) {
         if (links.remove(link.serverId(), link)) {
-            events.down(link.serverId());
+            member.dispatch(node -> node.electionLinkDown(link.serverId()));
         }
     }
 

@@ -6,9 +6,9 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
-import io.zookit.zab.Membership;
-import io.zookit.zab.ObserverLimits;
-import io.zookit.zab.ZabSettings;
+import io.zookit.zab.driver.ObserverLimits;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,12 +175,12 @@ record EnsembleSettings(
     /** Lowers the limits of the buffers for learners on a small heap. */
     private static ZabSettings fitToHeap(ZabSettings zab, long heapBytes) {
         return zab.withHistory(
-                        zab.historyTransactionsMax(),
-                        Math.min(zab.historyBytesMax(), heapBytes / HISTORY_HEAP_SHARE),
-                        zab.logSyncTransactionsMax())
+                        zab.limits().historyTransactionsMax(),
+                        Math.min(zab.limits().historyBytesMax(), heapBytes / HISTORY_HEAP_SHARE),
+                        zab.limits().logSyncTransactionsMax())
                 .withBounds(
-                        Math.min(zab.linkBytesMax(), Math.max(LINK_BYTES_MIN, heapBytes / LINK_HEAP_SHARE)),
-                        zab.counterMax());
+                        Math.min(zab.limits().linkBytesMax(), Math.max(LINK_BYTES_MIN, heapBytes / LINK_HEAP_SHARE)),
+                        zab.limits().counterMax());
     }
 
     private static int number(Settings settings, Setting setting, int least) {
@@ -242,11 +242,11 @@ record EnsembleSettings(
 
     /** Returns how long a peer may be silent during an exchange ({@code syncLimit}). */
     int silenceMillis() {
-        return (int) Math.min((long) zab.tickTimeMillis() * zab.syncLimitTicks(), Integer.MAX_VALUE);
+        return (int) Math.min(zab.timing().sync(), Integer.MAX_VALUE);
     }
 
     /** Returns how long a snapshot transfer may make no progress ({@code initLimit}). */
     int transferMillis() {
-        return (int) Math.min((long) zab.tickTimeMillis() * zab.initLimitTicks(), Integer.MAX_VALUE);
+        return (int) Math.min(zab.timing().init(), Integer.MAX_VALUE);
     }
 }

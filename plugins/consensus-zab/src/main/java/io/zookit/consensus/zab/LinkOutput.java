@@ -37,8 +37,8 @@ final class LinkOutput {
     /** The encoding buffer for packets that the event loop writes itself. */
     private final JuteWriter prompt = new JuteWriter(1 << 10);
 
-    private List<QuorumMessage> round = new ArrayList<>();
-    private long roundBytes;
+    private List<QuorumMessage> cycle = new ArrayList<>();
+    private long cycleBytes;
     private volatile boolean closed;
 
     LinkOutput(PeerStream stream) {
@@ -86,8 +86,8 @@ final class LinkOutput {
 
     /** Adds a packet to the current cycle. */
     void add(QuorumMessage message) {
-        round.add(message);
-        roundBytes += bytes(message);
+        cycle.add(message);
+        cycleBytes += bytes(message);
     }
 
     /**
@@ -96,26 +96,26 @@ final class LinkOutput {
      * @return false if the queue is full
      * @throws IOException if the connection is broken
      */
-    boolean endRound() throws IOException {
-        if (round.isEmpty()) {
+    boolean endCycle() throws IOException {
+        if (cycle.isEmpty()) {
             return true;
         }
-        int packets = round.size();
-        Piece rest = new Piece.Packets(round);
-        if (stream.isPrompt() && roundBytes <= PROMPT_BYTES_MAX && unwritten.get() == 0) {
+        int packets = cycle.size();
+        Piece rest = new Piece.Packets(cycle);
+        if (stream.isPrompt() && cycleBytes <= PROMPT_BYTES_MAX && unwritten.get() == 0) {
             ByteBuffer left = writeNow();
             if (!left.hasRemaining()) {
-                round.clear();
-                roundBytes = 0;
+                cycle.clear();
+                cycleBytes = 0;
                 return true;
             }
             byte[] bytes = new byte[left.remaining()];
             left.get(bytes);
-            rest = new Piece.Rest(bytes, packets, roundBytes);
+            rest = new Piece.Rest(bytes, packets, cycleBytes);
         }
-        waitingBytes.addAndGet(roundBytes);
-        round = new ArrayList<>();
-        roundBytes = 0;
+        waitingBytes.addAndGet(cycleBytes);
+        cycle = new ArrayList<>();
+        cycleBytes = 0;
         boolean fits = waiting.tryAcquire(packets);
         if (fits) {
             give(rest);
@@ -125,7 +125,7 @@ final class LinkOutput {
 
     private ByteBuffer writeNow() throws IOException {
         prompt.clear();
-        for (QuorumMessage message : round) {
+        for (QuorumMessage message : cycle) {
             QuorumCodec.write(prompt, message);
         }
         ByteBuffer bytes = prompt.toByteBuffer();
@@ -133,12 +133,12 @@ final class LinkOutput {
         return bytes;
     }
 
-    /** Queues a bulk transfer after all earlier output. Call {@link #endRound} first. */
+    /** Queues a bulk transfer after all earlier output. Call {@link #endCycle} first. */
     void add(Outgoing source) {
         give(new Piece.Stream(source));
     }
 
-    /** Queues the end of the output. Call {@link #endRound} first. */
+    /** Queues the end of the output. Call {@link #endCycle} first. */
     void finish() {
         give(new Piece.End());
     }
@@ -184,7 +184,7 @@ final class LinkOutput {
             }
             waiting.release(packets.messages().size());
         } else if (next instanceof Piece.Rest rest) {
-            out.raw().writeRaw(rest.bytes(), 0, rest.bytes().length);
+            out.write(rest.bytes());
             out.flush();
             waitingBytes.addAndGet(-rest.dataBytes());
             waiting.release(rest.packets());

@@ -2,7 +2,7 @@ package io.zookit.consensus.zab;
 
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ final class MemberComparison {
 
     /** Checks the membership in a vote. Votes from non-members are skipped, since they may have any membership. */
     void compare(long serverId, byte @Nullable [] config) {
-        Membership ours = peerAddresses.standing().membership();
+        Membership ours = peerAddresses.status().membership();
         if (config == null || ours.member(serverId) == null || Arrays.equals(config, seen.put(serverId, config))) {
             return;
         }

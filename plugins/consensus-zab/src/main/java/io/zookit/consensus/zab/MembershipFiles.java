@@ -3,7 +3,7 @@ package io.zookit.consensus.zab;
 import io.zookit.model.Escapes;
 import io.zookit.spi.storage.DirectorySync;
 import io.zookit.wire.PropertiesText;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * Buffers packets and raw bytes so that they are sent in a few large writes. Not thread-safe; used only by the writer
  * thread of one connection.
  */
-final class PacketOutput implements TransferOutput {
+final class PacketOutput extends OutputStream implements TransferOutput {
     private static final int PIECE_BYTES = 256 << 10;
 
     private final OutputStream out;
@@ -29,12 +29,22 @@ final class PacketOutput implements TransferOutput {
     }
 
     @Override
-    public JuteWriter raw() {
-        return writer;
+    public OutputStream raw() {
+        return this;
     }
 
     @Override
-    public void flushIfLarge() throws IOException {
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value});
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        writer.writeRaw(bytes, offset, length);
+        flushIfLarge();
+    }
+
+    private void flushIfLarge() throws IOException {
         if (writer.size() >= PIECE_BYTES) {
             flush();
         }

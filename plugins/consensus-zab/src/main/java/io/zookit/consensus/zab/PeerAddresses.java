@@ -3,8 +3,8 @@ package io.zookit.consensus.zab;
 import io.zookit.consensus.zab.Sockets.Target;
 import io.zookit.ensemble.LatestMembershipStatus;
 import io.zookit.wire.ServerLine;
-import io.zookit.zab.Membership;
-import io.zookit.zab.MembershipStatus;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.MembershipStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** Looks up the addresses of servers in the latest known membership. Thread-safe. */
 final class PeerAddresses {
     private final EnsembleSettings settings;
-    private final LatestMembershipStatus standing;
+    private final LatestMembershipStatus status;
 
-    PeerAddresses(EnsembleSettings settings, LatestMembershipStatus standing) {
+    PeerAddresses(EnsembleSettings settings, LatestMembershipStatus status) {
         this.settings = settings;
-        this.standing = standing;
+        this.status = status;
     }
 
-    MembershipStatus standing() {
-        return standing.now();
+    MembershipStatus status() {
+        return status.now();
     }
 
     /** Returns a server's election addresses, the preferred one first; empty for an unknown server. */
@@ -46,7 +46,7 @@ final class PeerAddresses {
      * reconfiguration the server may be listening on either.
      */
     private List<Target> targets(long serverId, ToIntFunction<ServerLine.Address> port) {
-        MembershipStatus now = standing.now();
+        MembershipStatus now = status.now();
         Membership proposed = now.proposed();
         Set<Target> targets = new LinkedHashSet<>();
         add(targets, now.membership().member(serverId), port);
@@ -70,7 +70,7 @@ final class PeerAddresses {
 
     /** Returns the hosts of the active, the proposed and the configured membership. */
     List<String> hosts() {
-        MembershipStatus now = standing.now();
+        MembershipStatus now = status.now();
         Set<String> hosts = new LinkedHashSet<>();
         addHosts(hosts, now.membership());
         addHosts(hosts, now.proposed());
@@ -97,7 +97,7 @@ final class PeerAddresses {
     /** Returns this server's entry in the active membership, or in its configuration if it is not a member. */
     @Nullable
     ServerLine self() {
-        ServerLine self = standing.now().membership().member(settings.serverId());
+        ServerLine self = status.now().membership().member(settings.serverId());
         return self != null ? self : settings.membership().member(settings.serverId());
     }
 

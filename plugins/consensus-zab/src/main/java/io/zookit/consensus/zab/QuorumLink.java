@@ -103,9 +103,9 @@ final class QuorumLink implements TransferLink {
     }
 
     /** Sends the packets of the current cycle as one batch. */
-    void endRound() {
+    void endCycle() {
         try {
-            if (!closed && !output.endRound()) {
+            if (!closed && !output.endCycle()) {
                 LOG.warn("Closing the quorum connection to {}: the peer is not reading", peer());
                 close();
             }
@@ -121,13 +121,13 @@ final class QuorumLink implements TransferLink {
 
     @Override
     public void send(Outgoing source) {
-        endRound();
+        endCycle();
         output.add(source);
     }
 
     /** Ends the link after all earlier output. The caller must close the link if writing that output takes too long. */
     void finish() {
-        endRound();
+        endCycle();
         output.finish();
     }
 

@@ -1,6 +1,8 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.consensus.zab.Sockets.Target;
+import io.zookit.ensemble.EnsembleMember;
+import io.zookit.ensemble.MemberLinks;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.ObserverFacts;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Manages the quorum connections: the incoming ones from learners and the outgoing one to the leader. Used only by the
  * event loop, unless a method states otherwise.
  */
-final class QuorumLinks {
+final class QuorumLinks implements MemberLinks {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumLinks.class);
 
     /** The maximum number of learner links, including those whose learner has not identified itself yet. */
@@ -33,32 +35,13 @@ final class QuorumLinks {
     /** How long a closing link may take to write its remaining output and be closed by the peer. */
     private static final long ENDING_MILLIS = 1000;
 
-    /** Receives link events on the event loop. */
-    interface Events {
-        void learnerUp(long link);
-
-        void leaderUp(long link);
-
-        void down(long link);
-
-        /**
-         * Delivers a packet.
-         *
-         * @param waiting the number of packets queued for sending on this link
-         */
-        void received(long link, QuorumMessage message, int waiting);
-
-        /** Returns whether received packets are being buffered, for example during a log truncation. */
-        boolean keepsReceived();
-    }
-
     private final EnsembleSettings settings;
     private final PeerAddresses peerAddresses;
     private final PeerSockets sockets;
     private final PeerAuthenticator authenticator;
     private final PeerThreads threads;
     private final EventLoop loop;
-    private final Events events;
+    private final EnsembleMember member;
     private final ServerClock clock;
     private final Map<Long, QuorumLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
@@ -82,7 +65,7 @@ final class QuorumLinks {
             PeerThreads threads,
             EventLoop loop,
             ServerClock clock,
-            Events events) {
+            EnsembleMember member) {
         this.settings = settings;
         this.peerAddresses = peerAddresses;
         this.sockets = sockets;
@@ -90,11 +73,11 @@ final class QuorumLinks {
         this.threads = threads;
         this.loop = loop;
         this.clock = clock;
-        this.events = events;
+        this.member = member;
     }
 
-    @Nullable
-    QuorumLink get(long name) {
+    @Override
+    public @Nullable QuorumLink transfer(long name) {
         return links.get(name);
     }
 
@@ -118,21 +101,21 @@ final class QuorumLinks {
         return all;
     }
 
-    /** Sends a packet if the link is open. */
-    void send(long name, QuorumMessage message) {
+    @Override
+    public void send(long name, QuorumMessage message) {
         QuorumLink link = links.get(name);
         if (link != null) {
             link.send(message);
         }
     }
 
-    /** Starts connecting to a server's quorum port. Success or failure is reported as an event. */
-    void connect(long name, long serverId) {
+    @Override
+    public void connectLeader(long name, long serverId) {
         connect(name, serverId, peerAddresses.quorum(serverId));
     }
 
-    /** Starts connecting to the port on which a follower serves observers. */
-    void connectObserverMaster(long name, long serverId) {
+    @Override
+    public void connectObserverMaster(long name, long serverId) {
         connect(name, serverId, peerAddresses.observerMaster(serverId));
     }
 
@@ -169,7 +152,7 @@ final class QuorumLinks {
     private void undialed(long name) {
         loop.submit(() -> {
             if (dialing.remove(name) != null) {
-                events.down(name);
+                member.linkDown(name);
             }
         });
     }
@@ -195,9 +178,9 @@ final class QuorumLinks {
         if (dialing.remove(name) == null) {
             stream.close();
         } else if (begin(name, stream)) {
-            events.leaderUp(name);
+            member.dispatch(node -> node.leaderLinkUp(name));
         } else {
-            events.down(name);
+            member.linkDown(name);
         }
     }
 
@@ -232,7 +215,7 @@ final class QuorumLinks {
             stream.close();
         } else if (begin(name, stream)) {
             lastLearner = name;
-            events.learnerUp(name);
+            member.dispatch(node -> node.learnerLinkUp(name));
         }
     }
 
@@ -252,7 +235,7 @@ final class QuorumLinks {
         try {
             threads.start("quorum-write", link::write);
             threads.start("quorum-read", () -> {
-                link.read(packets -> loop.add(() -> arrived(link, packets)), loop::work);
+                link.read(packets -> loop.enqueue(() -> arrived(link, packets)), loop::runCycles);
                 loop.submit(() -> ended(link));
             });
         } catch (OutOfMemoryError noThread) {
@@ -266,14 +249,14 @@ final class QuorumLinks {
 
     private void arrived(QuorumLink link, PacketBatch packets) {
         for (QuorumMessage message : packets.messages()) {
-            events.received(link.name(), message, link.waiting());
+            member.received(link.name(), message, link.waiting());
         }
-        link.handled(packets, events.keepsReceived());
+        link.handled(packets, member.keepsReceived());
     }
 
     private void ended(QuorumLink link) {
         if (links.remove(link.name(), link)) {
-            events.down(link.name());
+            member.linkDown(link.name());
         }
     }
 
@@ -281,7 +264,8 @@ final class QuorumLinks {
      * Closes a link or cancels its connection attempt, without reporting an event. Output queued for a learner is still
      * sent, because it may contain the commit that ends this server's leadership.
      */
-    void close(long name, String reason) {
+    @Override
+    public void close(long name, String reason) {
         Dial dial = dialing.remove(name);
         if (dial != null) {
             dial.close();
@@ -299,9 +283,9 @@ final class QuorumLinks {
     }
 
     /** Flushes the output of a cycle, releases processed input, and closes overdue links. */
-    void endRound() {
-        links.values().forEach(QuorumLink::endRound);
-        if (!events.keepsReceived()) {
+    void endCycle() {
+        links.values().forEach(QuorumLink::endCycle);
+        if (!member.keepsReceived()) {
             links.values().forEach(QuorumLink::keptAreHandled);
         }
         if (!ending.isEmpty()) {

@@ -13,7 +13,7 @@ final class ServerRequests implements Executor {
     private static final int FEW = 2;
 
     private final EventLoop loop;
-    private boolean reportsRoundEnds;
+    private boolean reportsCycleEnds;
     private int waiting;
 
     ServerRequests(EventLoop loop) {
@@ -22,8 +22,8 @@ final class ServerRequests implements Executor {
 
     @Override
     public void execute(Runnable event) {
-        if (reportsRoundEnds) {
-            loop.queueRequest(event);
+        if (reportsCycleEnds) {
+            loop.enqueueRequest(event);
             waiting++;
         } else {
             loop.submit(event);
@@ -34,14 +34,14 @@ final class ServerRequests implements Executor {
      * Ends a pipeline cycle and has its queued events processed. Once this method has been called, events wait for the
      * next call, so the pipeline must call it after every cycle.
      */
-    void roundEnded() {
-        reportsRoundEnds = true;
+    void cycleEnded() {
+        reportsCycleEnds = true;
         int events = waiting;
         waiting = 0;
         if (events > FEW) {
-            loop.workElsewhere();
+            loop.handOff();
         } else if (events > 0) {
-            loop.visit();
+            loop.runRequests();
         }
     }
 }

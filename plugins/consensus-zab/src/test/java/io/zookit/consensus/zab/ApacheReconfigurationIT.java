@@ -7,7 +7,7 @@ import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Role;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

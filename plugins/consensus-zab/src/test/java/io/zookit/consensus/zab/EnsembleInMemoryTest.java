@@ -267,6 +267,8 @@ class EnsembleInMemoryTest {
             Waiting.until(
                     () -> leader.touchedSessions().contains(new TouchedSession(7, 4000)),
                     () -> "the leader hears of the session");
+            observer.consensus().renewLeases(List.of(new TouchedSession(7, 4000), new TouchedSession(-8, 1)));
+            Waiting.until(() -> observer.refusedLeases.equals(List.of(-8L)), () -> "the lease methods use the channel");
             leader.consensus().sync();
             Waiting.until(() -> leader.syncedCount() == 1, () -> "the leader's own sync is answered");
             assertSameState(ensemble);

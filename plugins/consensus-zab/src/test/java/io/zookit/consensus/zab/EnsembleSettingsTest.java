@@ -41,20 +41,20 @@ class EnsembleSettingsTest {
     @Test
     void theDefaultsAreThoseOfTheStandardConfiguration() {
         EnsembleSettings settings = read("members", TWO, "serverId", "1");
-        assertEquals(3000, settings.zab().tickTimeMillis());
+        assertEquals(3000, settings.zab().timing().tick());
         assertEquals(5000, settings.connectTimeoutMillis());
         assertEquals(3, settings.bindTriesMax());
         assertFalse(settings.listenOnAllAddresses());
-        assertEquals(200, settings.zab().notificationMillisMin());
-        assertEquals(60_000, settings.zab().notificationMillisMax());
+        assertEquals(200, settings.zab().timing().resendMin());
+        assertEquals(60_000, settings.zab().timing().resendMax());
     }
 
     @Test
     void howOftenVotesAreRepeatedCanBeSet() {
         EnsembleSettings settings =
                 read("members", TWO, "serverId", "1", "minNotificationInterval", "5", "maxNotificationInterval", "70");
-        assertEquals(5, settings.zab().notificationMillisMin());
-        assertEquals(70, settings.zab().notificationMillisMax());
+        assertEquals(5, settings.zab().timing().resendMin());
+        assertEquals(70, settings.zab().timing().resendMax());
     }
 
     @Test

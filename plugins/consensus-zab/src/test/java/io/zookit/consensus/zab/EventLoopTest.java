@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class EventLoopTest implements EventLoop.Driven {
+class EventLoopTest implements EventLoop.Handler {
     private final ServerClock clock = ServerClock.system();
     private final LinkedBlockingQueue<Thread> took = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<Throwable> bugs = new LinkedBlockingQueue<>();
@@ -30,7 +30,7 @@ class EventLoopTest implements EventLoop.Driven {
     private volatile Runnable atRelease = () -> {};
 
     @Override
-    public void beginRound(long nowMillis) {
+    public void tick(long nowMillis) {
         if (nowMillis >= deadlineMillis) {
             deadlineMillis = Long.MAX_VALUE;
             due = true;
@@ -38,7 +38,7 @@ class EventLoopTest implements EventLoop.Driven {
     }
 
     @Override
-    public void endRound() {
+    public void endCycle() {
         if (due) {
             due = false;
             took.add(Thread.currentThread());
@@ -51,7 +51,7 @@ class EventLoopTest implements EventLoop.Driven {
     }
 
     @Override
-    public void released() {
+    public void afterCycle() {
         atRelease.run();
     }
 
@@ -76,8 +76,8 @@ class EventLoopTest implements EventLoop.Driven {
     void aThreadTakesTheEventsThatItBrings() throws Exception {
         // The loop's own thread may still be at the end of its first round, and would take them then.
         do {
-            loop.add(this::note);
-            loop.work();
+            loop.enqueue(this::note);
+            loop.runCycles();
         } while (took.take() == own);
         loop.submit(this::note);
         assertNotSame(Thread.currentThread(), took.take());
@@ -92,9 +92,9 @@ class EventLoopTest implements EventLoop.Driven {
             await(goOn);
         });
         begun.await();
-        loop.add(this::note);
-        loop.work();
-        loop.take(this::note, () -> true);
+        loop.enqueue(this::note);
+        loop.runCycles();
+        loop.runOrSubmit(this::note, () -> true);
         assertTrue(took.isEmpty());
         goOn.countDown();
         assertSame(own, took.take());
@@ -103,7 +103,7 @@ class EventLoopTest implements EventLoop.Driven {
 
     @Test
     void aThreadThatMayNotTakeItsEventLeavesItToTheLoop() throws Exception {
-        loop.take(this::note, () -> false);
+        loop.runOrSubmit(this::note, () -> false);
         assertSame(own, took.take());
     }
 
@@ -114,14 +114,14 @@ class EventLoopTest implements EventLoop.Driven {
         AtomicBoolean requested = new AtomicBoolean();
         atRelease = () -> {
             if (Thread.currentThread() == here && !requested.getAndSet(true)) {
-                loop.queueRequest(this::note);
-                loop.visit();
+                loop.enqueueRequest(this::note);
+                loop.runRequests();
             }
         };
         // The loop's own thread may still be at the end of its first round, and would take the event then.
         while (!requested.get()) {
             CountDownLatch taken = new CountDownLatch(1);
-            loop.take(taken::countDown, () -> true);
+            loop.runOrSubmit(taken::countDown, () -> true);
             // Without this the events would keep that thread busy, for as long as there are more.
             taken.await();
         }
@@ -132,35 +132,35 @@ class EventLoopTest implements EventLoop.Driven {
     @Test
     void threadServingClientsRunsOnlyServerRequests() throws Exception {
         do {
-            loop.queueRequest(this::note);
-            loop.visit();
+            loop.enqueueRequest(this::note);
+            loop.runRequests();
         } while (took.take() == own);
-        loop.add(this::note);
-        loop.queueRequest(this::note);
-        loop.visit();
+        loop.enqueue(this::note);
+        loop.enqueueRequest(this::note);
+        loop.runRequests();
         assertSame(own, took.take());
         assertSame(own, took.take());
     }
 
     @Test
     void aDeadlineThatAnotherThreadHasBroughtAboutIsKept() throws Exception {
-        loop.add(() -> deadlineMillis = clock.monotonicMillis() + 20);
-        loop.work();
+        loop.enqueue(() -> deadlineMillis = clock.monotonicMillis() + 20);
+        loop.runCycles();
         assertSame(own, took.take());
     }
 
     @Test
     void aBugOnAnyThreadEndsTheLoop() throws Exception {
         IllegalStateException bug = new IllegalStateException("of the test");
-        loop.add(() -> {
+        loop.enqueue(() -> {
             throw bug;
         });
-        loop.work();
+        loop.runCycles();
         assertSame(bug, bugs.take());
         own.join();
-        loop.add(this::note);
-        loop.work();
-        loop.take(this::note, () -> true);
+        loop.enqueue(this::note);
+        loop.runCycles();
+        loop.runOrSubmit(this::note, () -> true);
         assertEquals(0, took.size());
     }
 

@@ -54,11 +54,11 @@ class LinkOutputTest {
 
     /** There is no writer: what arrives was written by the thread that has sent it. */
     @Test
-    void aRoundLeavesWithoutAWriter() throws Exception {
+    void aCycleIsSentWithoutAWriter() throws Exception {
         PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
         for (long zxid = 1; zxid <= 3; zxid++) {
             output.add(new QuorumMessage.Proposal(zxid, new byte[100]));
-            assertTrue(output.endRound());
+            assertTrue(output.endCycle());
             assertEquals(0, output.waiting());
             assertEquals(0, output.waitingBytes());
             assertEquals(zxid, zxid(intake));
@@ -71,7 +71,7 @@ class LinkOutputTest {
         long sent = 0;
         while (output.waiting() < 10) {
             output.add(new QuorumMessage.Proposal(++sent, new byte[TXN_BYTES]));
-            assertTrue(output.endRound());
+            assertTrue(output.endCycle());
         }
         assertTrue(output.waitingBytes() >= 10 * TXN_BYTES);
         threads.start("writer", this::write);

@@ -2,7 +2,7 @@ package io.zookit.consensus.zab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Role;
 import io.zookit.storage.memory.MemoryStorageProvider;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

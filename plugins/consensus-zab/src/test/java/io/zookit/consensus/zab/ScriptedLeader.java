@@ -1,9 +1,9 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.SnapshotStream;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
+import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.memory.MemoryStorageProvider;
@@ -101,7 +101,7 @@ final class ScriptedLeader implements AutoCloseable {
                 writer.node(ZnodePath.CONFIG, StandardCharsets.UTF_8.encode(members), Acl.READ_UNSAFE, UNWRITTEN);
                 writer.end(null);
             }
-            new SnapshotStream(out).write(storage.snapshots(), zxid);
+            SnapshotStream.writeTransfer(sink -> storage.snapshots().read(zxid, sink), out);
         }
         out.flush();
     }

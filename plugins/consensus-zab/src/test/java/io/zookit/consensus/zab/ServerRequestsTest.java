@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class ServerRequestsTest implements EventLoop.Driven {
+class ServerRequestsTest implements EventLoop.Handler {
     private final LinkedBlockingQueue<Thread> took = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<Throwable> bugs = new LinkedBlockingQueue<>();
     private final EventLoop loop = new EventLoop(ServerClock.system(), this, bugs::add);
@@ -20,10 +20,10 @@ class ServerRequestsTest implements EventLoop.Driven {
     private final ServerRequests requests = new ServerRequests(loop);
 
     @Override
-    public void beginRound(long nowMillis) {}
+    public void tick(long nowMillis) {}
 
     @Override
-    public void endRound() {}
+    public void endCycle() {}
 
     @Override
     public long nextDeadlineMillis() {
@@ -31,7 +31,7 @@ class ServerRequestsTest implements EventLoop.Driven {
     }
 
     @Override
-    public void released() {}
+    public void afterCycle() {}
 
     @BeforeEach
     void start() throws InterruptedException {
@@ -52,23 +52,23 @@ class ServerRequestsTest implements EventLoop.Driven {
     }
 
     @Test
-    void theServersThreadTakesALoneRequestAtTheEndOfItsRound() throws Exception {
-        requests.roundEnded();
+    void theServersThreadTakesALoneRequestAtTheEndOfItsCycle() throws Exception {
+        requests.cycleEnded();
         // The loop's own thread may still be at the end of its first round, and would take it then.
         do {
             request();
-            requests.roundEnded();
+            requests.cycleEnded();
         } while (took.take() == own);
         assertEquals(0, took.size());
     }
 
     @Test
     void manyRequestsAreLeftToTheLoop() throws Exception {
-        requests.roundEnded();
+        requests.cycleEnded();
         for (int i = 0; i < 10; i++) {
             request();
         }
-        requests.roundEnded();
+        requests.cycleEnded();
         for (int i = 0; i < 10; i++) {
             assertNotSame(Thread.currentThread(), took.take());
         }

@@ -7,7 +7,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.storage.memory.MemoryStorageProvider;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

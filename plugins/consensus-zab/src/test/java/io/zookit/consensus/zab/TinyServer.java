@@ -58,6 +58,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
     private long proposed;
     private int reloads;
     private int synced;
+    volatile List<Long> refusedLeases = List.of();
     private final List<TouchedSession> touched = new ArrayList<>();
     private @Nullable String stopped;
     private String members = "";
@@ -325,6 +326,16 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
     @Override
     public void revalidated(long sessionId, boolean valid) {
         // There are no clients.
+    }
+
+    @Override
+    public void leasesRequested(long learner, List<TouchedSession> leases) {
+        consensus.confirmLeasesFor(learner, List.of(leases.get(1).sessionId()));
+    }
+
+    @Override
+    public void leasesRenewed(List<Long> refused) {
+        refusedLeases = refused;
     }
 
     @Override

@@ -35,8 +35,8 @@ final class ApacheOrderChecker implements Checker {
 
     private static final Set<Class<?>> EXTENSIONS = Set.of(
             QuorumMessage.SessionFencing.class,
-            QuorumMessage.RenewLeases.class,
-            QuorumMessage.LeasesRenewed.class,
+            QuorumMessage.ChannelRequest.class,
+            QuorumMessage.ChannelResponse.class,
             QuorumMessage.Heartbeat.class,
             QuorumMessage.MemberUpdate.class,
             QuorumMessage.MemberStates.class,

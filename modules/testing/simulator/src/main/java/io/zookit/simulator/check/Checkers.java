@@ -4,7 +4,7 @@ import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,8 @@
 package io.zookit.simulator.check;
 
 import io.zookit.simulator.storage.StoredTxn;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.Reconfiguration;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -27,9 +28,7 @@ public final class CommittedMemberships {
 
     /** Returns the membership that a transaction sets, or {@code null} if it is not a reconfiguration. */
     static @Nullable Membership in(StoredTxn txn) {
-        return Membership.isBroughtBy(txn.record())
-                ? Membership.broughtBy(txn.zxid(), ByteBuffer.wrap(txn.record()))
-                : null;
+        return Reconfiguration.is(txn.record()) ? Reconfiguration.in(txn.zxid(), ByteBuffer.wrap(txn.record())) : null;
     }
 
     /** Records a committed transaction. */

@@ -3,7 +3,7 @@ package io.zookit.simulator.check;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.History;
+import io.zookit.zab.storage.History;
 import java.util.HashMap;
 import java.util.Map;
 

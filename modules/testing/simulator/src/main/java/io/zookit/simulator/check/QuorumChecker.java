@@ -4,7 +4,7 @@ import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.LoggedTxn;
-import io.zookit.zab.Membership;
+import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

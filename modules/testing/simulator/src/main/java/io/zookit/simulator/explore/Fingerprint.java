@@ -1,8 +1,8 @@
 package io.zookit.simulator.explore;
 
-import io.zookit.zab.Membership;
-import io.zookit.zab.ZabEffects;
-import io.zookit.zab.ZabSettings;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.zookit.simulator.explore;
 
 import io.zookit.simulator.storage.Epochs;
 import io.zookit.simulator.storage.StoredTxn;
-import io.zookit.zab.EmptyVote;
-import io.zookit.zab.History;
-import io.zookit.zab.StoredState;
-import io.zookit.zab.Unsynced;
+import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.History;
+import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.storage.Unsynced;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

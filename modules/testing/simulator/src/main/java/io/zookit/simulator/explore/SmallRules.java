@@ -3,7 +3,7 @@ package io.zookit.simulator.explore;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.StoredTxn;
-import io.zookit.zab.History;
+import io.zookit.zab.storage.History;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.zookit.simulator.explore;
 
+import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
@@ -7,11 +8,11 @@ import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.wire.QuorumMessage.TouchedSession;
-import io.zookit.zab.Membership;
-import io.zookit.zab.Unsynced;
-import io.zookit.zab.ZabEffects;
 import io.zookit.zab.ZabNode;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.StorageEffects;
+import io.zookit.zab.storage.Unsynced;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A server in a {@link SmallWorld}: the production ZAB core, a {@link SmallDisk}, and a list of applied transactions as
  * its state.
  */
-final class SmallServer implements ZabEffects {
+final class SmallServer implements ZabEffects, StorageEffects {
     private final SmallWorld world;
     private final long id;
     private final SmallDisk disk;
@@ -102,7 +103,7 @@ final class SmallServer implements ZabEffects {
         memory.addAll(disk.txns());
         applied = 0;
         long seed = 31 * id + starts;
-        ZabNode started = new ZabNode(world.settings(id), world.membership(), disk.stored(), seed, this);
+        ZabNode started = new ZabNode(world.settings(id), world.membership(), disk.stored(), seed, this, this);
         node = started;
         enter(() -> started.start(nowMillis()));
     }
@@ -308,7 +309,7 @@ final class SmallServer implements ZabEffects {
             memory.addAll(state);
             applied = state.size();
             read.run();
-            node().snapshotInstalled(zxid);
+            node().snapshotInstalled(zxid, true);
         });
     }
 
@@ -322,7 +323,8 @@ final class SmallServer implements ZabEffects {
     public void commit(long zxid) {
         world.log(this, "commits " + Zxid.text(zxid));
         apply(zxid);
-        after.add(() -> node().applied(zxid));
+        after.add(() ->
+                Check.state(node().keepsReceived() || zxid <= node().lastZxid(), "the state is ahead of the log"));
     }
 
     private void apply(long zxid) {
@@ -348,19 +350,7 @@ final class SmallServer implements ZabEffects {
     }
 
     @Override
-    public void request(long link, QuorumMessage.Request request) {}
-
-    @Override
-    public void synced() {}
-
-    @Override
-    public void touched(long link, List<TouchedSession> sessions) {}
-
-    @Override
-    public void revalidate(long link, long sessionId, int timeoutMillis) {}
-
-    @Override
-    public void revalidated(long sessionId, boolean valid) {}
+    public void deliver(long link, QuorumMessage message) {}
 
     @Override
     public void membershipChanged(Membership membership) {}

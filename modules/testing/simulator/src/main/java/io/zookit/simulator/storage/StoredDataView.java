@@ -1,13 +1,14 @@
 package io.zookit.simulator.storage;
 
-import io.zookit.ensemble.SnapshotStream;
 import io.zookit.ensemble.StoredHistory;
 import io.zookit.ensemble.StoredMembership;
+import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
-import io.zookit.zab.EmptyVote;
-import io.zookit.zab.Membership;
-import io.zookit.zab.Unsynced;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.Unsynced;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -101,15 +102,15 @@ public final class StoredDataView {
 
     /** Returns the newest snapshot as a learner would receive it, or an empty array if there is no snapshot. */
     public byte[] state() {
-        GatheredBytes state = new GatheredBytes();
+        ByteArrayOutputStream state = new ByteArrayOutputStream();
         if (snapshotZxid != 0) {
             try {
-                new SnapshotStream(state).write(storage.snapshots(), snapshotZxid);
+                SnapshotStream.writeTransfer(sink -> storage.snapshots().read(snapshotZxid, sink), state);
             } catch (IOException impossible) {
                 throw new UncheckedIOException("bytes in memory cannot be written", impossible);
             }
         }
-        return state.raw().toByteArray();
+        return state.toByteArray();
     }
 
     /**

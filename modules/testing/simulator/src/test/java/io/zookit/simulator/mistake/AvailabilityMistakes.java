@@ -18,7 +18,11 @@ public final class AvailabilityMistakes {
                     new Edit(ZAB, "Broadcast", "(isLast || !learner.supportsSupervision())", "isLast")),
             mutant(
                     Mutant.CUMULATIVE_ACK_TO_APACHE,
-                    new Edit(ZAB, "Following", "!(isSupervised() && canAcknowledge())", "!canAcknowledge()")),
+                    new Edit(
+                            ZAB,
+                            "Acknowledgements",
+                            "!(link.isSupervised() && canAcknowledge())",
+                            "!canAcknowledge()")),
             mutant(
                     Mutant.REJECTED_REVALIDATION_OVERTAKES,
                     new Edit(
@@ -37,7 +41,7 @@ public final class AvailabilityMistakes {
                     Mutant.APPLY_WAITS_FOR_THE_LOCAL_DISK,
                     new Edit(
                             ZAB,
-                            "Core",
+                            "LocalStorage",
                             "void commit(long zxid) {",
                             "void commit(long zxid) {\n zxid = Math.min(zxid, log.durableZxid());")),
             mutant(
@@ -46,7 +50,7 @@ public final class AvailabilityMistakes {
             mutant(Mutant.STUCK_LOG_CALLED_ALIVE, new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "false")),
             mutant(
                     Mutant.STALLED_LEADER_ALWAYS_STEPS_DOWN,
-                    new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "core.storageIsStalled()")),
+                    new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "storage.stalls().isStalled()")),
             mutant(
                     Mutant.ELECTION_ENDS_LOCAL_SESSIONS,
                     new Edit(

@@ -17,8 +17,8 @@ final class MemberMistakes {
                     List.of(new Edit(
                             ZAB,
                             "SyncRounds",
-                            "new Renewal(link, refused, begun + 1)",
-                            "new Renewal(link, refused, 0)"))),
+                            "new Response(link, message, begun + 1)",
+                            "new Response(link, message, 0)"))),
             entry(
                     Mutant.SESSIONS_OUTRANK_DATA,
                     List.of(new Edit(ZAB, "EmptyHistoryRule", "return enabled", "return false"))),
@@ -29,9 +29,9 @@ final class MemberMistakes {
                     List.of(
                             new Edit(
                                     ZAB,
-                                    "LearnerRole",
+                                    "Handshake",
                                     "send(new QuorumMessage.AckEpoch(last, counts ? current : -1));",
-                                    "send(new QuorumMessage.AckEpoch(last, counts ? current : -1));\n            core.epochs.enter(epoch);"))),
+                                    "send(new QuorumMessage.AckEpoch(last, counts ? current : -1));\n            storage.epochs().enter(epoch);"))),
             entry(
                     Mutant.ACCEPTED_EPOCH_NOT_SAVED,
                     List.of(new Edit(ENSEMBLE, "StoredHistory", "save(ACCEPTED_EPOCH, acceptedEpoch);", ""))),
@@ -132,7 +132,7 @@ final class MemberMistakes {
                             ENSEMBLE,
                             "SnapshotReceiver",
                             "bridge.report(ZabNode::snapshotAbandoned);",
-                            "bridge.report(node -> node.snapshotInstalled(zxid));"))),
+                            "bridge.report(node -> node.snapshotInstalled(zxid, true));"))),
             entry(
                     Mutant.LINK_OF_FORMER_LEADER_KEPT,
                     List.of(new Edit(
@@ -142,16 +142,17 @@ final class MemberMistakes {
                             "if (link > 0) {\n            links.close(link, reason);\n        }"))),
             entry(
                     Mutant.NEW_LEADER_ANSWERED_AT_ONCE,
-                    List.of(new Edit(
-                            ZAB,
-                            "LearnerRole",
-                            "        step = Step.COMPLETE;",
-                            "        send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));\n        step = Step.COMPLETE;"))),
+                    List.of(
+                            new Edit(
+                                    ZAB,
+                                    "Handshake",
+                                    "        step = Step.COMPLETE;",
+                                    "        link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));\n        step = Step.COMPLETE;"))),
             entry(
                     Mutant.LEARNER_UNDERSTATES_ITS_HISTORY,
                     List.of(new Edit(
                             ZAB,
-                            "LearnerRole",
+                            "Handshake",
                             "new QuorumMessage.AckEpoch(last,",
                             "new QuorumMessage.AckEpoch(Zxid.counter(last) > 1 ? last - 1 : last,"))),
             // What counts, and who leads.
@@ -162,20 +163,20 @@ final class MemberMistakes {
                                     ZAB,
                                     "Broadcast",
                                     "learner.send(proposal, record.length);",
-                                    "learner.send(proposal, record.length);\n                learner.acked(zxid, core.nowMillis());"))),
+                                    "learner.send(proposal, record.length);\n                learner.acked(zxid, clock.nowMillis());"))),
             entry(
                     Mutant.RECONFIGURATION_COUNTED_BY_NEW_MEMBERS,
                     List.of(new Edit(
                             ZAB,
                             "Broadcast",
-                            "newestWith(core.committedQuorum())",
-                            "newestWith(reconfigurationZxid == 0 ? core.committedQuorum() : core.newestQuorum())"))),
+                            "newestWith(members.activeQuorum())",
+                            "newestWith(reconfigurationZxid == 0 ? members.activeQuorum() : members.newestQuorum())"))),
             entry(
                     Mutant.REMOVED_LEADER_GOES_ON,
                     List.of(new Edit(
                             ZAB,
                             "Broadcast",
-                            "if (leader == core.serverId()) {",
+                            "if (leader == members.self()) {",
                             "if (leader != Membership.NO_SERVER) {"))),
             entry(
                     Mutant.QUORUM_TOO_SMALL,
@@ -189,9 +190,9 @@ final class MemberMistakes {
                     List.of(new Edit(
                             ZAB,
                             "ZabNode",
-                            "core.election.linkDown(serverId);",
-                            "core.election.linkDown(serverId);\n        if (isRunning() && state() == PeerState.LEADING) {\n"
-                                    + "            core.startElection(\"a link is down\");\n        }"))));
+                            "election.linkDown(serverId);",
+                            "election.linkDown(serverId);\n        if (isRunning() && state() == PeerState.LEADING) {\n"
+                                    + "            roles.startElection(\"a link is down\");\n        }"))));
 
     private MemberMistakes() {}
 

@@ -1,0 +1,139 @@
+package io.zookit.zab;
+
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.election.Election;
+import io.zookit.zab.election.Looking;
+import io.zookit.zab.election.Vote;
+import io.zookit.zab.leader.Leading;
+import io.zookit.zab.learner.LeaderLink;
+import io.zookit.zab.learner.LearnerRole;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.role.ActiveRole;
+import io.zookit.zab.role.RetryPolicy;
+import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.MemberDirectory;
+import io.zookit.zab.tracker.MembershipTracker;
+
+/** Holds the current role, and makes every transition. No other class creates a role. */
+final class Roles implements Transitions {
+    private final ZabSettings settings;
+    private final NodeClock clock;
+    private final ZabEffects effects;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final MemberDirectory directory;
+    private final RetryPolicy retries;
+    private final EarlyLearners earlyLearners;
+    private ActiveRole role = new ActiveRole();
+    private long lastLeaderLink;
+    private boolean serving;
+
+    Roles(
+            ZabSettings settings,
+            NodeClock clock,
+            ZabEffects effects,
+            LocalStorage storage,
+            MembershipTracker members,
+            Election election,
+            MemberDirectory directory,
+            RetryPolicy retries,
+            EarlyLearners earlyLearners) {
+        this.settings = settings;
+        this.clock = clock;
+        this.effects = effects;
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+        this.directory = directory;
+        this.retries = retries;
+        this.earlyLearners = earlyLearners;
+    }
+
+    ActiveRole current() {
+        return role;
+    }
+
+    private void become(ActiveRole next) {
+        role.end();
+        role = next;
+        members.statusChanged();
+        earlyLearners.roleChanged(next);
+        next.enter();
+    }
+
+    /** Starts looking for a leader, or starts again with a new membership. */
+    void look() {
+        become(new Looking(settings, clock, storage, members, election, retries, this));
+    }
+
+    @Override
+    public void elected(long leader) {
+        if (leader == members.self()) {
+            become(new Leading(settings, clock, effects, storage, members, election, directory, this));
+        } else {
+            long upstream = members.selfObserves() ? retries.chooseObserverMaster(members.active(), leader) : leader;
+            LeaderLink link =
+                    new LeaderLink(clock, effects, storage.log(), this, leader, upstream, () -> --lastLeaderLink);
+            become(new LearnerRole(
+                    settings, clock, effects, storage, members, election, directory, retries, this, link));
+        }
+    }
+
+    @Override
+    public void serve(long epoch) {
+        serving = true;
+        election.eligibility().restore();
+        storage.floor().resetConflicts();
+        election.established(epoch);
+        effects.roleChanged(role.state(), epoch, role.leader());
+    }
+
+    @Override
+    public void startElection(String reason) {
+        effects.electionStarted(reason);
+        retries.attemptEnded(serving);
+        stopServing();
+        look();
+    }
+
+    @Override
+    public void startElectionFor(long leader, String reason) {
+        election.designate(leader);
+        startElection(reason);
+    }
+
+    @Override
+    public void discardHistory(long serverId) {
+        retries.attemptEnded(true);
+        stopServing();
+        effects.discardsHistoryFor(serverId);
+        effects.electionStarted("this server has discarded its history");
+        storage.discard();
+        election.vote(Vote.NONE);
+        look();
+    }
+
+    @Override
+    public void redeliver(long serverId, ElectionNotification vote) {
+        role.voteReceived(serverId, vote);
+    }
+
+    /** Ends the current role without starting another. */
+    void stop() {
+        stopServing();
+        role.end();
+    }
+
+    private void stopServing() {
+        if (serving) {
+            serving = false;
+            effects.roleChanged(PeerState.LOOKING, storage.epochs().current(), Membership.NO_SERVER);
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package io.zookit.zab.election;
+
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.role.ActiveRole;
+import io.zookit.zab.storage.CommitFloor;
+import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.FirstWrite;
+import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.tracker.PeerHistories;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Holds this server's current vote and sends it to its peers (fast leader election). This object is kept across role
+ * changes, because a server that already has a leader must still respond to servers that are looking for one.
+ */
+public final class Election {
+    /** The maximum number of non-voters whose last notification is remembered. */
+    private static final int NON_VOTERS_MAX = 256;
+
+    /** The round number of a probe, lower than that of any real round. */
+    static final long NO_ROUND = 0;
+
+    /**
+     * A comment line that precedes the member list in a notification (an election message) and requests a response from
+     * the receiver.
+     */
+    private static final String PROBE = "#probe\n";
+
+    /**
+     * A comment line that precedes the member list in a notification and signals that the sender has received nothing
+     * from its leader for the heartbeat timeout.
+     */
+    private static final String LEADER_SILENT = "#leaderSilent\n";
+
+    private record LastNotification(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
+
+    private final ZabSettings settings;
+    private final NodeClock clock;
+    private final ZabEffects effects;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Supplier<ActiveRole> role;
+    private final PeerHistories peers;
+    private final Eligibility eligibility;
+    private final EmptyHistoryRule emptyHistory;
+    private final ElectionLinkMonitor linkMonitor = new ElectionLinkMonitor();
+
+    /** The last notification from each non-voter. */
+    private final Map<Long, LastNotification> lastNotifications = new LinkedHashMap<>();
+
+    /** Voters that are currently acting as observers. */
+    private final SortedSet<Long> observing = new TreeSet<>();
+
+    /** When each voter last sent a notification that was counted. */
+    private final Map<Long, Long> votedMillis = new TreeMap<>();
+
+    /** The leader designated by a reconfiguration or a leader transfer. Cleared by the next vote. */
+    private long designated = Membership.NO_SERVER;
+
+    private long round;
+    private long probeMillis = Long.MIN_VALUE;
+    private long reconnectMillis = Long.MIN_VALUE;
+
+    private Vote vote = new Vote(Membership.NO_SERVER, 0, 0);
+
+    /** The text of {@code configOf}, which is sent with every vote. */
+    private String config;
+
+    private Membership configOf;
+
+    /** @param role supplies the current role, which every notification reports */
+    public Election(
+            ZabSettings settings,
+            NodeClock clock,
+            ZabEffects effects,
+            LocalStorage storage,
+            MembershipTracker members,
+            StoredState stored,
+            Supplier<ActiveRole> role) {
+        this.settings = settings;
+        this.clock = clock;
+        this.effects = effects;
+        this.storage = storage;
+        this.members = members;
+        this.role = role;
+        this.peers = new PeerHistories(storage, members);
+        this.eligibility = new Eligibility(clock, effects, storage, members, peers, stored);
+        this.emptyHistory = new EmptyHistoryRule(storage, members, peers, stored.emptyVote() == EmptyVote.AMONG_EMPTY);
+        this.configOf = members.active();
+        this.config = configOf.text();
+    }
+
+    public PeerHistories peers() {
+        return peers;
+    }
+
+    public Eligibility eligibility() {
+        return eligibility;
+    }
+
+    public EmptyHistoryRule emptyHistory() {
+        return emptyHistory;
+    }
+
+    public long round() {
+        return round;
+    }
+
+    public void round(long round) {
+        this.round = round;
+    }
+
+    public Vote vote() {
+        return vote;
+    }
+
+    public void vote(Vote vote) {
+        this.vote = vote;
+    }
+
+    /** Makes a server the candidate of this server's next first vote. */
+    public void designate(long leader) {
+        designated = leader;
+    }
+
+    /** Returns and clears the designated leader; {@link Membership#NO_SERVER} if there is none. */
+    long takeDesignated() {
+        long named = designated;
+        designated = Membership.NO_SERVER;
+        return named;
+    }
+
+    /** Records the established epoch, which is from now on reported to servers that are looking for a leader. */
+    public void established(long epoch) {
+        vote = new Vote(vote.leader(), vote.zxid(), epoch);
+    }
+
+    public boolean isLinked(long serverId) {
+        return linkMonitor.isLinked(serverId);
+    }
+
+    public void linkUp(long serverId) {
+        linkMonitor.up(serverId, clock.nowMillis());
+    }
+
+    public void linkDown(long serverId) {
+        linkMonitor.down(serverId);
+    }
+
+    /**
+     * Records a notification and what it implies about the sender's role. A sender without a candidate does not
+     * consider itself a voter; a sender that votes for itself, follows or leads does.
+     */
+    public void recordNotification(long serverId, ElectionNotification received) {
+        linkMonitor.recordReceived(serverId, clock.nowMillis());
+        votedMillis.put(serverId, clock.nowMillis());
+        boolean senderLooking = received.state() == PeerState.LOOKING;
+        if (received.state() == PeerState.OBSERVING || (senderLooking && received.leader() == Membership.NO_SERVER)) {
+            observes(serverId, true);
+        } else if (received.leader() == serverId || !senderLooking) {
+            observes(serverId, false);
+        }
+    }
+
+    /** Returns the other voters from which no notification was counted since the given time. */
+    public SortedSet<Long> votersSilentSince(long millis) {
+        SortedSet<Long> silent = members.voters();
+        silent.removeIf(id -> id == members.self() || votedMillis.getOrDefault(id, Long.MIN_VALUE) >= millis);
+        return silent;
+    }
+
+    /** Records whether a server acts as an observer or as a follower. */
+    public void observes(long serverId, boolean observes) {
+        if (!observes) {
+            observing.remove(serverId);
+        } else if (members.isVoter(serverId)) {
+            observing.add(serverId);
+        }
+    }
+
+    /**
+     * Returns whether a server is an observer that is being promoted to a voter but has not received that change yet.
+     * Whatever it votes for, it connects as an observer, so it cannot count toward a quorum until it has the leader's
+     * history.
+     */
+    public boolean onlyObserves(long serverId) {
+        return members.active().isObserver(serverId) && observing.contains(serverId);
+    }
+
+    public void sendNotification(long serverId) {
+        sendNotification(serverId, round, "");
+    }
+
+    private void sendNotification(long serverId, long ofRound, String comment) {
+        String comments = role.get().suspectsLeader() ? comment + LEADER_SILENT : comment;
+        byte[] text = configText(comments);
+        linkMonitor.recordSent(serverId, clock.nowMillis());
+        PeerState state = role.get().state();
+        effects.sendVote(
+                serverId, new ElectionNotification(state, vote.leader(), vote.zxid(), ofRound, vote.peerEpoch(), text));
+    }
+
+    /**
+     * Returns whether to respond to a non-voter. An identical notification that arrives sooner than a waiting server
+     * would resend it gets no response. Otherwise two servers that each consider the other a non-voter would respond to
+     * each other forever.
+     */
+    public boolean mayRespond(long serverId, ElectionNotification vote) {
+        long now = clock.nowMillis();
+        LastNotification last = lastNotifications.remove(serverId);
+        LastNotification latest = new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), now);
+        boolean repeated = last != null
+                && last.equals(
+                        new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), last.millis()))
+                && now - last.millis() < settings.timing().resendMin() / 2;
+        lastNotifications.put(serverId, repeated ? last : latest);
+        if (lastNotifications.size() > NON_VOTERS_MAX) {
+            lastNotifications.remove(lastNotifications.keySet().iterator().next());
+        }
+        return !repeated;
+    }
+
+    /** Sends the current vote to every other connected voter. */
+    void notifyVoters() {
+        for (long voter : members.voters()) {
+            if (voter != members.self() && linkMonitor.isLinked(voter)) {
+                sendNotification(voter);
+            }
+        }
+    }
+
+    /**
+     * Starts measuring how long each voter has sent nothing. Called when an election begins. A voter that stays silent
+     * is first probed, and then its link is replaced.
+     */
+    void listen() {
+        linkMonitor.listen(clock.nowMillis());
+    }
+
+    /** Requests a connection to each other voter whose link is missing or appears dead. */
+    void connectVoters() {
+        for (long voter : members.voters()) {
+            if (voter != members.self() && linkMonitor.needsLink(voter, clock.nowMillis())) {
+                effects.connectElection(voter);
+            }
+        }
+    }
+
+    /**
+     * Probes silent voters with a vote of {@link #NO_ROUND}. Every server responds to a vote from an earlier round but
+     * does not count that vote. The response distinguishes a working link from a half-open one.
+     */
+    void probeSilentVoters() {
+        for (long voter : members.voters()) {
+            if (linkMonitor.needsProbe(voter, clock.nowMillis())) {
+                sendNotification(voter, NO_ROUND, "");
+            }
+        }
+    }
+
+    /**
+     * Requests the state of other voters while this server has a leader. Election links are idle at that time and may have failed unnoticed, so
+     * repeated probes also replace the links that remain silent.
+     */
+    public void probe(Set<Long> voters) {
+        long now = clock.nowMillis();
+        if (probeMillis < now - ElectionLinkMonitor.QUIET_MILLIS) {
+            listen();
+        }
+        probeMillis = now;
+        if (now >= reconnectMillis) {
+            reconnectMillis = now + ElectionLinkMonitor.QUIET_MILLIS;
+            connectVoters();
+        }
+        for (long voter : voters) {
+            if (voter != members.self() && linkMonitor.isLinked(voter)) {
+                sendNotification(voter, round, PROBE);
+            }
+        }
+    }
+
+    public static boolean isProbe(ElectionNotification vote) {
+        return textOf(vote).startsWith(PROBE);
+    }
+
+    public static boolean suspectsLeader(ElectionNotification vote) {
+        return textOf(vote).contains(LEADER_SILENT);
+    }
+
+    private static String textOf(ElectionNotification vote) {
+        byte[] text = vote.config();
+        return text == null ? "" : new String(text, StandardCharsets.UTF_8);
+    }
+
+    private byte[] configText(String comments) {
+        if (configOf != members.active()) {
+            configOf = members.active();
+            config = configOf.text();
+        }
+        CommitFloor floor = storage.floor();
+        if (floor.zxid() == 0) {
+            return (comments + config).getBytes(StandardCharsets.UTF_8);
+        }
+        FirstWrite firstWrite = FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
+        return HistoryOrigin.addTo(comments + config + firstWrite.comment(), floor.origin());
+    }
+}

@@ -1,0 +1,198 @@
+package io.zookit.zab.election;
+
+import io.zookit.model.Zxid;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.storage.StoredState;
+import io.zookit.zab.storage.Unsynced;
+import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.tracker.PeerHistories;
+
+/**
+ * Decides whether this server may vote and be a candidate. It may not if it has lost data, if its storage is stalled,
+ * or if it cannot receive. Kept across role changes.
+ */
+public final class Eligibility {
+    private final NodeClock clock;
+    private final ZabEffects effects;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final PeerHistories peers;
+
+    /** Whether this server lacks all or part of the data, and so must abstain once it finds a server with data. */
+    private boolean yields;
+
+    /**
+     * Whether this server casts no vote, either because it has found a server with data or because it was not allowed
+     * to vote at startup.
+     */
+    private boolean abstains;
+
+    /**
+     * Whether this server is allowed to vote despite {@code abstains} when the servers with data are too few to form a
+     * quorum and every voter has responded.
+     */
+    private final boolean mayHelp;
+
+    /** The candidate that this server votes for under {@code mayHelp}, or {@link Membership#NO_SERVER}. */
+    private long helped = Membership.NO_SERVER;
+
+    /** Until when this server is no candidate, unless it receives a vote earlier. */
+    private long isolatedUntilMillis = Long.MIN_VALUE;
+
+    private boolean dataLossReported;
+
+    Eligibility(
+            NodeClock clock,
+            ZabEffects effects,
+            LocalStorage storage,
+            MembershipTracker members,
+            PeerHistories peers,
+            StoredState stored) {
+        this.clock = clock;
+        this.effects = effects;
+        this.storage = storage;
+        this.members = members;
+        this.peers = peers;
+        this.yields = stored.yields();
+        this.abstains = !stored.votes();
+        this.mayHelp = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
+    }
+
+    /** Restores the right to vote, because this server has the history of a quorum. */
+    public void restore() {
+        yields = false;
+        abstains = false;
+        storage.syncMark().remove();
+    }
+
+    /**
+     * Returns whether this server abstains from elections because it lacks all or part of the data and may have lost
+     * transactions. Such a server is treated as down until it has synchronized with a leader.
+     */
+    boolean abstains() {
+        return abstains;
+    }
+
+    /** Returns whether this server has lost data or has only part of it, and therefore cannot be a candidate. */
+    public boolean isIncomplete() {
+        return abstains || storage.syncMark().isPart();
+    }
+
+    /** Saves a {@code SyncMark} if this server lacks data when it starts to follow a leader. */
+    public void markMissingData(long leader) {
+        if (abstains) {
+            storage.syncMark().make(Unsynced.YES);
+        } else if (storage.log().lastZxid() == 0 && peers.hasCommitted(leader)) {
+            storage.syncMark().make(Unsynced.PART);
+        }
+    }
+
+    /** Notifies the operator, once, if an election does not finish because this server has only part of the data. */
+    void reportMissingData(long candidate) {
+        if (storage.syncMark().isPart() && !members.isVoter(candidate) && !dataLossReported) {
+            dataLossReported = true;
+            effects.awaitsRest();
+        }
+    }
+
+    /**
+     * Returns whether a server whose history ends at the given zxid is acceptable as the leader. That history must not
+     * end below this server's {@code CommitFloor}, and must not be empty if this server has part of the data.
+     */
+    boolean mayLeadWith(long lastZxid) {
+        return lastZxid >= storage.floor().zxid()
+                && (lastZxid > 0 || !storage.syncMark().isPart());
+    }
+
+    /**
+     * Handles a vote from a server that has data, and returns whether this server starts to abstain because of that
+     * vote. The operator is notified only if the sender is looking for a leader. Otherwise the ensemble is already
+     * running, and this server will receive the data shortly.
+     */
+    boolean yieldsTo(long serverId, ElectionNotification vote) {
+        boolean looking = vote.state() == PeerState.LOOKING;
+        yields |= provesDataLoss(serverId, vote);
+        boolean first = yields && !abstains;
+        if (yields && looking && !dataLossReported) {
+            dataLossReported = true;
+            effects.abstains(serverId);
+        }
+        abstains |= yields;
+        return first;
+    }
+
+    /**
+     * Returns whether this server, although it has lost its data, may help to elect a server that has data. See
+     * {@link Looking#helpIfAllResponded}.
+     */
+    boolean mayHelp() {
+        return abstains && mayHelp;
+    }
+
+    /** Records the candidate that this server supports although it abstains; {@link Membership#NO_SERVER} clears it. */
+    void help(long serverId) {
+        helped = serverId;
+    }
+
+    /** Returns whether this server's ACKEPOCH may count toward the given leader's quorum. */
+    public boolean isWitnessFor(long leader) {
+        return !abstains || helped == leader;
+    }
+
+    /**
+     * Returns whether this leader must step down because its log is empty while a server that is looking for a leader
+     * has data and could lead. This happens when empty servers elected a leader before that server started; the new
+     * election then chooses the server with data. That data cannot be from this leader's own epoch, because this leader
+     * would then have the data too.
+     */
+    public boolean mustStepDownFor(long serverId, ElectionNotification vote) {
+        boolean hasData = vote.leader() == serverId && Zxid.counter(vote.zxid()) > 0;
+        if (storage.log().lastZxid() != 0 || vote.state() != PeerState.LOOKING || !hasData) {
+            return false;
+        }
+        Vote own = new Vote(members.self(), 0, storage.epochs().current());
+        return new Vote(serverId, vote.zxid(), vote.peerEpoch()).beats(own, members.active(), members.newest())
+                || provesDataLoss(serverId, vote);
+    }
+
+    /**
+     * Returns whether a vote proves that this server has lost its data. That is the case if this server's log is empty,
+     * while the sender is looking for a leader and has committed transactions that are all older than this server's
+     * current epoch. The initial history of that epoch should have contained those transactions. The servers that
+     * formed the epoch must therefore have lost the transactions, and the epoch is invalid.
+     */
+    public boolean provesDataLoss(long serverId, ElectionNotification vote) {
+        return mayHelp
+                && storage.log().lastZxid() == 0
+                && vote.state() == PeerState.LOOKING
+                && vote.leader() == serverId
+                && vote.zxid() > 0
+                && peers.hasCommitted(serverId)
+                && Zxid.epoch(vote.zxid()) < storage.epochs().current();
+    }
+
+    /** Records that a vote has arrived. */
+    void voteArrived() {
+        isolatedUntilMillis = Long.MIN_VALUE;
+    }
+
+    /** Returns whether this server could not lead now, because its storage is stalled or it may be unable to receive. */
+    boolean cannotLead() {
+        return storage.stalls().isStalled() || clock.nowMillis() < isolatedUntilMillis;
+    }
+
+    /**
+     * Records that this leader has stopped receiving from its quorum. Its own messages may still arrive. The other
+     * servers would then elect it again and wait for it in vain, so it is no candidate for one tick, or until a vote
+     * shows that it can receive.
+     */
+    public void isolated() {
+        isolatedUntilMillis = clock.nowMillis() + clock.tickMillis();
+    }
+}

@@ -1,0 +1,584 @@
+package io.zookit.zab.election;
+
+import io.zookit.model.Zxid;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.role.ActiveRole;
+import io.zookit.zab.role.RetryPolicy;
+import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.MembershipTracker;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The role of a server that is looking for a leader, using fast leader election. Votes are only hints: they may be
+ * delayed, duplicated or reordered, and they make no durable promise. Safety comes from the discovery phase, so ending
+ * an election too early cannot lose data.
+ */
+public final class Looking extends ActiveRole {
+    /** How long to wait for a better vote after a quorum agrees. */
+    private static final int FINALIZE_WAIT_MILLIS = 50;
+
+    private final ZabSettings settings;
+    private final NodeClock clock;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final RetryPolicy retries;
+    private final Transitions transitions;
+
+    /** The latest vote of each server in this round, whether it is looking or already has a leader. */
+    private final Map<Long, ElectionNotification> ofRound = new TreeMap<>();
+
+    /** The latest notification, from any round, of each server that is following or leading. */
+    private final Map<Long, ElectionNotification> settled = new TreeMap<>();
+
+    /** Servers that responded while they still had a leader, and so have discarded this server's vote. */
+    private final SortedSet<Long> missedVote = new TreeSet<>();
+
+    /** The latest notification of each server that was received before this server could vote. */
+    private final Map<Long, ElectionNotification> early = new TreeMap<>();
+
+    /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
+    private final SortedSet<Long> abstaining = new TreeSet<>();
+
+    /** The abstaining voters that lack all or part of the data. */
+    private final SortedSet<Long> withoutData = new TreeSet<>();
+
+    /**
+     * Whether voters of the active membership are preferred as candidates until the next notification timeout. See
+     * {@link #isKnown}.
+     */
+    private boolean knownOnly;
+
+    private Vote initial = new Vote(Membership.NO_SERVER, 0, 0);
+    /**
+     * The leader that a reconfiguration or a leader transfer designated and for which this server cast its first vote,
+     * or {@link Membership#NO_SERVER}.
+     */
+    private long designated = Membership.NO_SERVER;
+
+    private boolean voting;
+
+    /** Whether this server was unable to lead when this server last voted. */
+    private boolean unableToLead;
+
+    private long beginMillis;
+    private long notifyMillis = Long.MAX_VALUE;
+    private int notifyPauseMillis;
+    private long decideMillis = Long.MAX_VALUE;
+    private long linksMillis;
+
+    public Looking(
+            ZabSettings settings,
+            NodeClock clock,
+            LocalStorage storage,
+            MembershipTracker members,
+            Election election,
+            RetryPolicy retries,
+            Transitions transitions) {
+        this.settings = settings;
+        this.clock = clock;
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+        this.retries = retries;
+        this.transitions = transitions;
+    }
+
+    @Override
+    public void enter() {
+        election.listen();
+        connectVoters();
+        beginMillis = retries.firstVoteMillis();
+        beginIfReady();
+    }
+
+    @Override
+    public void tick() {
+        boolean linksAreDue = clock.nowMillis() >= linksMillis;
+        if (linksAreDue) {
+            connectVoters();
+        }
+        if (!voting) {
+            beginIfReady();
+        } else if (unableToLead != election.eligibility().cannotLead()) {
+            voteAgain();
+        } else if (clock.nowMillis() >= decideMillis) {
+            decide(election.vote(), election.round());
+        } else if (clock.nowMillis() >= notifyMillis) {
+            notifyPauseMillis =
+                    Math.min(2 * notifyPauseMillis, settings.timing().resendMax());
+            notifyMillis = clock.nowMillis() + notifyPauseMillis;
+            connectVoters();
+            election.eligibility().reportMissingData(election.vote().leader());
+            reconsider();
+        }
+        if (linksAreDue && !hasEnded()) {
+            election.probeSilentVoters();
+        }
+    }
+
+    /** Replaces this server's vote after it has become able or unable to lead. */
+    private void voteAgain() {
+        unableToLead = !unableToLead;
+        election.eligibility().help(Membership.NO_SERVER);
+        initial = ownVote();
+        propose(initial);
+    }
+
+    /** Checks the links at a fixed interval, independent of the vote backoff, to detect a recovered network quickly. */
+    private void connectVoters() {
+        linksMillis = clock.nowMillis() + ElectionLinkMonitor.QUIET_MILLIS;
+        election.connectVoters();
+    }
+
+    @Override
+    public long nextDeadlineMillis() {
+        if (voting) {
+            return Math.min(linksMillis, Math.min(decideMillis, notifyMillis));
+        }
+        return storage.log().isBusy() ? linksMillis : Math.min(linksMillis, beginMillis);
+    }
+
+    @Override
+    public void logReplaced() {
+        beginIfReady();
+    }
+
+    /**
+     * Starts voting after the retry delay, but not while the log is being truncated or replaced, because the last zxid
+     * is then unknown.
+     */
+    private void beginIfReady() {
+        if (!voting && !storage.log().isBusy() && clock.nowMillis() >= beginMillis) {
+            begin();
+        }
+    }
+
+    private void begin() {
+        voting = true;
+        storage.epochs().raiseTo(Zxid.epoch(storage.log().lastZxid()));
+        election.round(election.round() + 1);
+        unableToLead = election.eligibility().cannotLead();
+        election.eligibility().help(Membership.NO_SERVER);
+        initial = ownVote();
+        designated = election.takeDesignated();
+        Vote first = initial;
+        if (designated != Membership.NO_SERVER && members.isVoter(designated) && members.isVoter(members.self())) {
+            first = new Vote(designated, initial.zxid(), initial.peerEpoch());
+        }
+        notifyPauseMillis = settings.timing().resendMin();
+        notifyMillis = clock.nowMillis() + notifyPauseMillis;
+        propose(first);
+        Map<Long, ElectionNotification> earlyVotes = new TreeMap<>(early);
+        early.clear();
+        for (Map.Entry<Long, ElectionNotification> vote : earlyVotes.entrySet()) {
+            if (hasEnded()) {
+                return;
+            }
+            voteReceived(vote.getKey(), vote.getValue());
+        }
+    }
+
+    /**
+     * Returns whether this server casts no vote. A server with stalled storage may have the newest history but could
+     * not lead, so it is treated as down until the storage recovers.
+     */
+    private boolean abstains() {
+        return election.eligibility().abstains() || unableToLead;
+    }
+
+    /**
+     * Returns the initial vote. A voter votes for itself and an observer for no server. A server that is not yet a
+     * member votes for no candidate but still reports its own transaction history.
+     */
+    private Vote ownVote() {
+        long id = members.self();
+        if (election.eligibility().isIncomplete()) {
+            return Vote.NONE;
+        }
+        if (unableToLead) {
+            return new Vote(
+                    Membership.NO_SERVER,
+                    storage.log().lastZxid(),
+                    storage.epochs().current());
+        }
+        if (members.selfObserves()) {
+            return Vote.NONE;
+        }
+        return new Vote(
+                members.isVoter(id) ? id : Membership.NO_SERVER,
+                storage.log().lastZxid(),
+                storage.epochs().current());
+    }
+
+    /** Sets this server's vote and sends it to all voters. */
+    private void propose(Vote vote) {
+        election.vote(vote);
+        decideMillis = Long.MAX_VALUE;
+        election.notifyVoters();
+        considerVotes();
+    }
+
+    @Override
+    public void electionLinksChanged(long serverId, boolean up) {
+        if (!voting) {
+            return;
+        }
+        if (up && members.isVoter(serverId)) {
+            election.sendNotification(serverId);
+        } else if (!up) {
+            considerVotes();
+        }
+    }
+
+    @Override
+    public void voteReceived(long serverId, ElectionNotification vote) {
+        election.eligibility().voteArrived();
+        if (voting && unableToLead && !election.eligibility().cannotLead()) {
+            voteAgain();
+            if (hasEnded()) {
+                return;
+            }
+        }
+        if (!voting) {
+            if (vote.round() != Election.NO_ROUND) {
+                early.put(serverId, vote);
+            }
+            return;
+        }
+        if (!members.isVoter(vote.leader())) {
+            joinRound(vote);
+            if (!hasEnded() && vote.zxid() != Long.MIN_VALUE) {
+                yieldIfItHasData(serverId, vote);
+            }
+            if (!hasEnded() && vote.state() == PeerState.LOOKING && vote.round() == election.round()) {
+                abstains(serverId, vote.zxid() == Long.MIN_VALUE);
+            }
+            return;
+        }
+        yieldIfItHasData(serverId, vote);
+        switch (vote.state()) {
+            case LOOKING -> lookingVote(serverId, vote);
+            case FOLLOWING, LEADING -> settledVote(serverId, vote);
+            case OBSERVING -> {}
+        }
+    }
+
+    private void yieldIfItHasData(long serverId, ElectionNotification vote) {
+        boolean hasData = vote.zxid() > 0 || vote.peerEpoch() > 0;
+        if (hasData && election.eligibility().yieldsTo(serverId, vote)) {
+            initial = ownVote();
+            propose(initial);
+        }
+    }
+
+    /**
+     * Advances to the later election round of a server that has no candidate and may need to adopt this server's
+     * candidate. An example is a server that is a voter in the proposed membership but has not received that membership
+     * yet. Joining is necessary because that server ignores votes from earlier rounds.
+     */
+    private void joinRound(ElectionNotification received) {
+        if (received.state() == PeerState.LOOKING && received.round() > election.round()) {
+            beginRound(received.round());
+            propose(initial);
+        }
+    }
+
+    /**
+     * Records that a voter neither votes for a candidate nor is a candidate itself.
+     *
+     * @param hasLostData true if it abstains because it has lost data; false if it is unable to lead, in which case
+     *     its history may be the newest
+     */
+    private void abstains(long serverId, boolean hasLostData) {
+        ofRound.remove(serverId);
+        abstaining.add(serverId);
+        if (hasLostData) {
+            withoutData.add(serverId);
+        } else {
+            withoutData.remove(serverId);
+        }
+        if (election.vote().leader() == serverId) {
+            propose(best(initial));
+        } else {
+            helpIfAllResponded();
+        }
+    }
+
+    private void beginRound(long round) {
+        election.round(round);
+        election.eligibility().help(Membership.NO_SERVER);
+        ofRound.clear();
+        abstaining.clear();
+        withoutData.clear();
+    }
+
+    /**
+     * Votes although this server has lost its data, if the servers that still have data are too few for a quorum. Once
+     * every voter has responded, no newer history can appear, so this server votes for the server with the newest
+     * history. While even one voter is missing, that voter may have a better history, and this server continues to
+     * abstain.
+     *
+     * @return whether this server has voted
+     */
+    private boolean helpIfAllResponded() {
+        boolean hasVoted = hasEnded() || members.isVoter(election.vote().leader());
+        if (!election.eligibility().mayHelp() || unableToLead || hasVoted || !hasEveryVoterResponded()) {
+            return false;
+        }
+        // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
+        boolean anyVoteHasData = ofRound.values().stream().anyMatch(received -> received.zxid() > 0);
+        Vote best = null;
+        for (ElectionNotification received : ofRound.values()) {
+            Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+            boolean hasMore = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
+            boolean mayLead = vote.leader() != members.self()
+                    && vote.zxid() >= storage.log().lastZxid();
+            if (hasMore && mayLead && !abstaining.contains(vote.leader()) && (best == null || beats(vote, best))) {
+                best = vote;
+            }
+        }
+        if (best == null || members.quorum().holds(ofRound::containsKey)) {
+            return false;
+        }
+        election.eligibility().help(best.leader());
+        propose(best);
+        return true;
+    }
+
+    private boolean hasEveryVoterResponded() {
+        for (long voter : members.voters()) {
+            ElectionNotification received = ofRound.get(voter);
+            boolean votes = received != null && received.state() == PeerState.LOOKING;
+            if (voter != members.self() && !votes && !withoutData.contains(voter)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void lookingVote(long serverId, ElectionNotification received) {
+        Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+        if (received.zxid() == -1 || received.round() < election.round()) {
+            return;
+        }
+        boolean hasMissedVote = missedVote.remove(serverId);
+        if (received.round() > election.round()) {
+            beginRound(received.round());
+            ofRound.put(serverId, received);
+            propose(!abstains() && beats(vote, initial) ? vote : initial);
+            helpIfAllResponded();
+            return;
+        }
+        ofRound.put(serverId, received);
+        abstaining.remove(serverId);
+        withoutData.remove(serverId);
+        boolean better = !abstains() && !abstaining.contains(vote.leader()) && beats(vote, election.vote());
+        if (better) {
+            propose(vote);
+        } else if (!helpIfAllResponded()) {
+            if (hasMissedVote) {
+                // Otherwise the election would stall until the notification timeout.
+                election.sendNotification(serverId);
+            }
+            considerVotes();
+        }
+    }
+
+    /**
+     * Returns whether a vote is better than another. During a reconfiguration, voters of both the active and the
+     * proposed membership may lead, because the joint quorum may need any of those voters. While {@code knownOnly} is
+     * set, a voter of the active membership wins even with an older history; the discovery phase rejects that leader if
+     * its history is too old. A candidate that lacks committed transactions never wins, even with a later epoch: an
+     * epoch that started without those transactions was formed by servers that had lost their data.
+     */
+    private boolean beats(Vote vote, Vote other) {
+        if (!election.eligibility().mayLeadWith(vote.zxid())) {
+            return false;
+        }
+        if (knownOnly && isKnown(vote) != isKnown(other)) {
+            return isKnown(vote);
+        }
+        return vote.beats(other, members.active(), members.newest());
+    }
+
+    /**
+     * Returns whether a candidate is a voter of the active membership. A server that has not received a pending
+     * reconfiguration can vote only for such a candidate.
+     */
+    private boolean isKnown(Vote vote) {
+        return members.active().weight(vote.leader()) > 0;
+    }
+
+    /**
+     * Resends the vote after a timeout without a decision. A candidate that is only in the proposed membership can win
+     * only if quorums of both memberships have received the proposed membership. If too many servers vote differently,
+     * that candidate cannot win even with the newest history. The servers that have the proposed membership then prefer
+     * voters of the active membership for one timeout, and afterwards consider all candidates again.
+     */
+    private void reconsider() {
+        Vote vote = election.vote();
+        boolean secondTimeout = notifyPauseMillis
+                >= Math.min(4 * settings.timing().resendMin(), settings.timing().resendMax());
+        if (secondTimeout
+                && designated != members.self()
+                && designated == vote.leader()
+                && members.isVoter(designated)
+                && !ofRound.containsKey(designated)) {
+            // The designated leader has failed. Only a new round resets the votes that the other servers have cast for
+            // it.
+            designated = Membership.NO_SERVER;
+            beginRound(election.round() + 1);
+            propose(initial);
+            return;
+        }
+        boolean hopeless = members.isVoter(vote.leader()) && !isKnown(vote) && isOpposed(vote);
+        if (knownOnly || hopeless) {
+            knownOnly = !knownOnly;
+            propose(best(vote));
+        } else {
+            election.notifyVoters();
+        }
+    }
+
+    /** Returns the best of the given vote, the initial vote and the votes received in this round. */
+    private Vote best(Vote vote) {
+        Vote best = beats(initial, vote) ? initial : vote;
+        for (ElectionNotification received : ofRound.values()) {
+            Vote other = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+            boolean mayLead = received.state() == PeerState.LOOKING && !abstaining.contains(other.leader());
+            if (mayLead && beats(other, best)) {
+                best = other;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Returns whether so many servers are known to vote differently that the remaining servers cannot form a quorum.
+     */
+    private boolean isOpposed(Vote vote) {
+        return !members.quorum()
+                .holds(id -> (agrees(id, vote) || !ofRound.containsKey(id)) && !election.onlyObserves(id));
+    }
+
+    /**
+     * Ends the election if a quorum agrees: immediately if all connected voters agree, otherwise after a quiet period.
+     */
+    private void considerVotes() {
+        Vote vote = election.vote();
+        LongPredicate agrees = id -> agrees(id, vote);
+        if (!members.isVoter(vote.leader())
+                || awaitsOriginOf(vote.leader())
+                || !members.quorum().holds(id -> agrees.test(id) && !election.onlyObserves(id))) {
+            decideMillis = Long.MAX_VALUE;
+            return;
+        }
+        for (long voter : members.voters()) {
+            if (election.isLinked(voter) && !agrees.test(voter)) {
+                decideMillis = Math.min(decideMillis, clock.nowMillis() + FINALIZE_WAIT_MILLIS);
+                return;
+            }
+        }
+        decide(vote, election.round());
+    }
+
+    /**
+     * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's
+     * {@link HistoryOrigin}: if a server with committed data followed a candidate based only on other servers' votes,
+     * it could mix two unrelated histories or lose its own history.
+     */
+    private boolean awaitsOriginOf(long candidate) {
+        return candidate != members.self()
+                && (storage.floor().origin() != HistoryOrigin.UNKNOWN
+                        || election.emptyHistory().mayDiscard())
+                && !ofRound.containsKey(candidate);
+    }
+
+    private boolean agrees(long serverId, Vote vote) {
+        if (serverId == members.self()) {
+            return true;
+        }
+        ElectionNotification received = ofRound.get(serverId);
+        return received != null
+                && received.leader() == vote.leader()
+                && received.zxid() == vote.zxid()
+                && received.peerEpoch() == vote.peerEpoch();
+    }
+
+    /**
+     * Handles a notification from a server that is following or leading, in this round or another. An uncommitted
+     * reconfiguration in the local log does not prevent this server from joining that leader, because a leader that
+     * lacks the reconfiguration has a quorum of the preceding membership.
+     */
+    private void settledVote(long serverId, ElectionNotification received) {
+        Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+        if (received.round() == election.round()) {
+            ofRound.put(serverId, received);
+            if (members.activeQuorum().holds(id -> inRound(id, vote, received)) && leads(ofRound, received)) {
+                decide(vote, received.round());
+                return;
+            }
+        }
+        settled.put(serverId, received);
+        missedVote.add(serverId);
+        if (members.activeQuorum().holds(id -> sameSettled(settled.get(id), received)) && leads(settled, received)) {
+            decide(vote, received.round());
+        }
+    }
+
+    /**
+     * Returns whether a voter supports the leader that a following or leading server reported in this round. This
+     * server's own vote counts too.
+     */
+    private boolean inRound(long serverId, Vote vote, ElectionNotification received) {
+        if (serverId == members.self()) {
+            return election.vote().equals(vote);
+        }
+        ElectionNotification other = ofRound.get(serverId);
+        return other != null
+                && other.leader() == received.leader()
+                && (other.state() != PeerState.LOOKING
+                        || (other.zxid() == received.zxid() && other.peerEpoch() == received.peerEpoch()));
+    }
+
+    private static boolean sameSettled(@Nullable ElectionNotification one, ElectionNotification other) {
+        if (one == null || one.leader() != other.leader()) {
+            return false;
+        }
+        boolean oneIsOld = one.version() <= 0;
+        boolean otherIsOld = other.version() <= 0;
+        return oneIsOld != otherIsOld || one.peerEpoch() == other.peerEpoch();
+    }
+
+    /**
+     * Returns whether the reported leader can be accepted. Another server is followed only if its own notification
+     * reports LEADING.
+     */
+    private boolean leads(Map<Long, ElectionNotification> votes, ElectionNotification received) {
+        if (received.leader() == members.self()) {
+            // Check the zxid too, because the other servers may have elected this server before it lost its data.
+            return received.round() == election.round()
+                    && received.zxid() <= storage.log().lastZxid();
+        }
+        ElectionNotification ofLeader = votes.get(received.leader());
+        return ofLeader != null && ofLeader.state() == PeerState.LEADING;
+    }
+
+    private void decide(Vote vote, long round) {
+        election.round(round);
+        election.vote(vote);
+        transitions.elected(vote.leader());
+    }
+}

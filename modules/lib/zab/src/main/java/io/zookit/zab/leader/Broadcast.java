@@ -1,0 +1,308 @@
+package io.zookit.zab.leader;
+
+import io.zookit.model.Check;
+import io.zookit.model.Zxid;
+import io.zookit.wire.Quorum;
+import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.ServerLine;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.Reconfiguration;
+import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.storage.RecentLog;
+import io.zookit.zab.tracker.BroadcastState;
+import io.zookit.zab.tracker.Learner;
+import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.MembershipTracker;
+import java.util.function.LongConsumer;
+
+/**
+ * The leader's broadcast phase. Proposes the transactions of one epoch in order, and commits them in order once they
+ * are durable on a quorum. The leader's own log counts as one acknowledgement, like that of any other voter.
+ */
+final class Broadcast implements BroadcastState {
+    private final ZabSettings settings;
+    private final NodeClock clock;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Transitions transitions;
+    private final Learners learners;
+    private final LongConsumer beforeCommit;
+    private long epoch;
+    private boolean begun;
+
+    /** Whether the last zxid of the epoch has been proposed. */
+    private boolean full;
+
+    /** Whether a {@link LeaderTransfer} has stopped the proposals. */
+    private boolean paused;
+
+    private long lastProposed;
+    private long committedZxid;
+
+    /** The zxid of the pending reconfiguration, or 0. */
+    private long reconfigurationZxid;
+
+    /** @param beforeCommit receives the last zxid of each batch of commits, before the batch is announced */
+    Broadcast(
+            ZabSettings settings,
+            NodeClock clock,
+            LocalStorage storage,
+            MembershipTracker members,
+            Transitions transitions,
+            Learners learners,
+            LongConsumer beforeCommit) {
+        this.beforeCommit = beforeCommit;
+        this.settings = settings;
+        this.clock = clock;
+        this.storage = storage;
+        this.members = members;
+        this.transitions = transitions;
+        this.learners = learners;
+        this.committedZxid = storage.log().lastZxid();
+    }
+
+    /** Sets the epoch after a quorum has accepted it. */
+    void choose(long epoch) {
+        this.epoch = epoch;
+        this.lastProposed = Zxid.of(epoch, 0);
+    }
+
+    /** Enables proposals. Called once a quorum has the leader's history. */
+    void begin() {
+        begun = true;
+    }
+
+    @Override
+    public boolean hasBegun() {
+        return begun;
+    }
+
+    @Override
+    public long epoch() {
+        return epoch;
+    }
+
+    long lastProposed() {
+        return lastProposed;
+    }
+
+    /**
+     * Returns the last committed zxid. Before the broadcast starts, this is the end of the leader's initial history.
+     */
+    @Override
+    public long committedZxid() {
+        return committedZxid;
+    }
+
+    /** Returns whether neither a reconfiguration nor the end of the epoch is pending. */
+    boolean isSteady() {
+        return reconfigurationZxid == 0 && !full;
+    }
+
+    /** Refuses all further proposals of this epoch. */
+    void pause() {
+        paused = true;
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    // ---- proposals
+
+    boolean propose(long zxid, byte[] record) {
+        if (paused) {
+            return false;
+        }
+        if (begun && !full && Zxid.epoch(zxid) > epoch) {
+            // The caller requests a later epoch, because restored data requires one. Record that epoch as this server's
+            // accepted epoch, which forces the next leader that this server joins to choose an even higher epoch.
+            storage.epochs().accept(Zxid.epoch(zxid));
+            transitions.startElection("restored data requires an epoch after " + Zxid.epoch(zxid));
+            return false;
+        }
+        if (!begun || full || Zxid.epoch(zxid) != epoch) {
+            return false;
+        }
+        if (zxid != lastProposed + 1) {
+            throw new IllegalStateException(Zxid.text(zxid) + " is proposed after " + Zxid.text(lastProposed));
+        }
+        Membership next = Reconfiguration.in(zxid, record);
+        if (next != null) {
+            Check.state(reconfigurationZxid == 0, "a membership is proposed while another one is under way");
+            reconfigurationZxid = zxid;
+        }
+        storage.log().append(zxid, record);
+        QuorumMessage.Proposal proposal = new QuorumMessage.Proposal(zxid, record);
+        for (Learner learner : learners.all()) {
+            if (learner.isLive() && !learner.isObserver()) {
+                learner.proposed(lastProposed, clock.nowMillis());
+                learner.send(proposal, record.length);
+            }
+        }
+        lastProposed = zxid;
+        full = Zxid.counter(zxid) >= settings.limits().counterMax();
+        if (next != null) {
+            members.proposed(next);
+        }
+        learners.dropSlow(lastProposed);
+        return true;
+    }
+
+    /** Handles a learner's acknowledgement that its log is durable up to a zxid. */
+    void acknowledged(Learner learner, long zxid) {
+        if (zxid > lastProposed || Zxid.counter(zxid) == 0 || !learner.isLive() || learner.isObserver()) {
+            learners.drop(learner, "acknowledged " + Zxid.text(zxid) + ", which was not proposed to it");
+        } else {
+            learner.acked(zxid, clock.nowMillis());
+            // Most acknowledgements arrive after the commit and need no quorum check.
+            if (learner.isSynced() && zxid > committedZxid) {
+                commitIfEnough();
+            }
+        }
+    }
+
+    // ---- commits
+
+    /**
+     * Commits, in order, every transaction that is durable on a quorum. Ends the role if the epoch has no zxids left or
+     * a reconfiguration has designated another leader.
+     */
+    void commitIfEnough() {
+        if (!begun) {
+            return;
+        }
+        long committable = committable();
+        beforeCommit.accept(committable);
+        announce(committable);
+        if (reconfigurationZxid != 0 && committedZxid >= reconfigurationZxid) {
+            activate();
+            return;
+        }
+        // Applying a transaction lets the replica propose another one, so a full backlog must stop that.
+        storage.commit(
+                storage.log().isBacklogFull()
+                        ? Math.min(committedZxid, storage.log().durableZxid())
+                        : committedZxid);
+        if (full && committedZxid == lastProposed) {
+            transitions.startElection("the zxid counter of epoch " + epoch + " is exhausted");
+        }
+    }
+
+    /**
+     * Returns the highest zxid that can be committed now. Transactions before a pending reconfiguration need a quorum
+     * of the old membership. The reconfiguration itself needs quorums of both the old and the new membership, and the
+     * result never exceeds its zxid.
+     */
+    private long committable() {
+        long reached = newestWith(members.activeQuorum());
+        if (reconfigurationZxid == 0 || reached < reconfigurationZxid) {
+            return reached;
+        }
+        boolean both = newestWith(members.newestQuorum()) >= reconfigurationZxid;
+        return both ? reconfigurationZxid : reconfigurationZxid - 1;
+    }
+
+    /** Returns the highest zxid that is durable on a quorum. Only the servers' last durable zxids need to be tried. */
+    private long newestWith(Quorum quorum) {
+        long newest = newestWith(quorum, storage.log().durableZxid(), committedZxid);
+        for (Learner learner : learners.all()) {
+            newest = newestWith(quorum, learner.ackedZxid(), newest);
+        }
+        return newest;
+    }
+
+    private long newestWith(Quorum quorum, long candidate, long newest) {
+        return candidate > newest && quorum.holds(id -> durableAt(id) >= candidate) ? candidate : newest;
+    }
+
+    private long durableAt(long serverId) {
+        if (serverId == members.self()) {
+            return storage.log().durableZxid();
+        }
+        Learner learner = learners.ofVoter(serverId);
+        return learner != null && learner.isSynced() ? learner.ackedZxid() : 0;
+    }
+
+    /** Sends the learners the commits up to a zxid. */
+    void announce(long zxid) {
+        RecentLog recent = storage.log().recent();
+        for (int i = recent.indexAfter(committedZxid); i < recent.size() && recent.zxid(i) <= zxid; i++) {
+            boolean isLast =
+                    i + 1 == recent.size() || recent.zxid(i + 1) > zxid || recent.zxid(i + 1) == reconfigurationZxid;
+            announce(recent.zxid(i), recent.record(i), isLast);
+            committedZxid = recent.zxid(i);
+        }
+    }
+
+    /**
+     * Announces one commit. ZooKeeper's protocol has a COMMIT for each transaction, but a follower that supports
+     * supervision treats COMMIT as cumulative.
+     *
+     * @param isLast whether no further COMMIT of this batch follows
+     */
+    private void announce(long zxid, byte[] record, boolean isLast) {
+        QuorumMessage commit = null;
+        QuorumMessage inform = null;
+        for (Learner learner : learners.all()) {
+            if (learner.isLive() && learner.isObserver()) {
+                inform = inform == null ? inform(zxid, record) : inform;
+                learner.send(inform, record.length);
+            } else if (learner.isLive() && (isLast || !learner.supportsSupervision())) {
+                commit = commit == null ? commit(zxid) : commit;
+                learner.send(commit);
+            }
+        }
+    }
+
+    private QuorumMessage commit(long zxid) {
+        return zxid == reconfigurationZxid
+                ? new QuorumMessage.CommitAndActivate(zxid, designatedLeader())
+                : new QuorumMessage.Commit(zxid);
+    }
+
+    private QuorumMessage inform(long zxid, byte[] record) {
+        return zxid == reconfigurationZxid
+                ? new QuorumMessage.InformAndActivate(zxid, designatedLeader(), record)
+                : new QuorumMessage.Inform(zxid, record);
+    }
+
+    // ---- reconfiguration
+
+    /**
+     * Chooses the leader of the proposed membership: this server if it remains a voter with the same addresses,
+     * otherwise the voter with the highest acknowledged zxid.
+     */
+    private long designatedLeader() {
+        Membership next = members.newest();
+        ServerLine self = next.member(members.self());
+        ServerLine before = members.active().member(members.self());
+        if (self != null && self.voter() && before != null && self.addresses().equals(before.addresses())) {
+            return members.self();
+        }
+        long best = members.self();
+        long bestAcked = -1;
+        for (Learner learner : learners.all()) {
+            if (next.isVoter(learner.serverId()) && learner.ackedZxid() > bestAcked) {
+                best = learner.serverId();
+                bestAcked = learner.ackedZxid();
+            }
+        }
+        return best;
+    }
+
+    private void activate() {
+        long leader = designatedLeader();
+        reconfigurationZxid = 0;
+        members.adoptWith(committedZxid, members.newest());
+        if (leader == members.self()) {
+            commitIfEnough();
+        } else {
+            transitions.startElectionFor(
+                    leader, "a reconfiguration has designated server " + leader + " as the leader");
+        }
+    }
+}

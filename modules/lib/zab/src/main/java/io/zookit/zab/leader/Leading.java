@@ -1,0 +1,433 @@
+package io.zookit.zab.leader;
+
+import io.zookit.model.Zxid;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.driver.TransferOutcome;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.election.Election;
+import io.zookit.zab.role.ActiveRole;
+import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.Learner;
+import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.MemberDirectory;
+import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.tracker.Synchronization;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The leader role, from the end of the election onward.
+ * <pre>
+ * DISCOVERY        a quorum has sent FOLLOWERINFO   ► the epoch is chosen, saved and sent ({@link Discovery})
+ * SYNCHRONIZATION  a quorum has accepted the epoch  ► the learners get our history ({@link Synchronization})
+ * BROADCAST        our history is durable on a quorum that includes this server
+ *                                                   ► transactions are proposed ({@link Broadcast})
+ * </pre>
+ */
+public final class Leading extends ActiveRole {
+
+    private final NodeClock clock;
+    private final ZabEffects effects;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final Transitions transitions;
+    private final Learners learners;
+    private final Discovery discovery;
+    private final Broadcast broadcast;
+    private final Synchronization synchronization;
+    private final SyncRounds syncs;
+    private final StalledVoters stalls;
+    private final QuorumMonitor monitor;
+    private final MemberPublisher publisher;
+    private final LeaderTransfer transfer;
+
+    /** The last zxid of this leader's initial history. */
+    private final long initialEnd;
+
+    /**
+     * Announces this server's current epoch when it was elected. An elected leader has the newest history in a quorum,
+     * so no transaction was committed in an epoch between that epoch and the new one.
+     */
+    private final QuorumMessage.SessionFencing fencing;
+
+    private Phase phase = Phase.DISCOVERY;
+    private long syncDeadlineMillis;
+    private long pingMillis;
+
+    private boolean wholeTick;
+
+    public Leading(
+            ZabSettings settings,
+            NodeClock clock,
+            ZabEffects effects,
+            LocalStorage storage,
+            MembershipTracker members,
+            Election election,
+            MemberDirectory directory,
+            Transitions transitions) {
+        this.clock = clock;
+        this.effects = effects;
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+        this.transitions = transitions;
+        initialEnd = storage.log().lastZxid();
+        fencing = new QuorumMessage.SessionFencing(storage.epochs().current(), effects.channelTypes());
+        pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
+        learners = new Learners(settings, clock, effects, members);
+        broadcast = new Broadcast(settings, clock, storage, members, transitions, learners, this::beforeCommit);
+        synchronization =
+                new Synchronization(settings, effects, storage.log(), members, election.peers(), learners, broadcast);
+        syncs = new SyncRounds(effects, storage, members, learners, broadcast);
+        stalls = new StalledVoters(clock, storage, members, election, learners, broadcast);
+        monitor = new QuorumMonitor(clock, effects, members, election, directory, learners);
+        publisher = new MemberPublisher(directory, learners, monitor);
+        discovery = new Discovery(settings, clock, storage, members, election, transitions, learners, publisher);
+        transfer = new LeaderTransfer(clock, storage, members, transitions, learners, broadcast);
+    }
+
+    @Override
+    public PeerState state() {
+        return PeerState.LEADING;
+    }
+
+    @Override
+    public Phase phase() {
+        return phase;
+    }
+
+    @Override
+    public long leader() {
+        return members.self();
+    }
+
+    public int pendingSyncs() {
+        return syncs.size();
+    }
+
+    @Override
+    public Optional<Learners> learners() {
+        return Optional.of(learners);
+    }
+
+    private boolean serves() {
+        return phase == Phase.BROADCAST;
+    }
+
+    @Override
+    public void enter() {
+        discovery.chooseEpochIfEnough();
+    }
+
+    @Override
+    protected void leave() {
+        transfer.end(TransferOutcome.NOT_LEADER);
+        learners.dropAll("this server does not lead any more");
+    }
+
+    // ---- messages
+
+    @Override
+    public void received(long link, QuorumMessage message) {
+        Learner learner = learners.get(link);
+        if (learner == null) {
+            return;
+        }
+        if (learner.step() == Learner.Step.CONNECTED) {
+            discovery.firstMessage(learner, message, serves());
+            return;
+        }
+        learners.restartTimeout(learner);
+        monitor.received(learner);
+        if (message instanceof QuorumMessage.Ack ack) {
+            acknowledged(learner, ack.zxid());
+        } else if (message instanceof QuorumMessage.AckEpoch ack) {
+            acceptedEpoch(learner, ack);
+        } else if (message instanceof QuorumMessage.MemberUpdate update && learner.supportsSupervision()) {
+            publisher.reported(learner, update.state());
+        } else if (message instanceof QuorumMessage.Unknown) {
+            return;
+        } else if (!learner.isSynced()) {
+            learners.drop(learner, "sent " + message.getClass().getSimpleName() + " before it was synchronized");
+        } else {
+            service(learner, message);
+        }
+    }
+
+    private void service(Learner learner, QuorumMessage message) {
+        if (message instanceof QuorumMessage.Request || message instanceof QuorumMessage.Revalidate) {
+            effects.deliver(learner.source(), message);
+        } else if (message instanceof QuorumMessage.Pong pong) {
+            pong(learner, pong);
+        } else if (message instanceof QuorumMessage.Heartbeat heartbeat && learner.supportsSupervision()) {
+            learner.sendsHeartbeats(heartbeat.timeoutMillis() != 0);
+        } else if (message instanceof QuorumMessage.RelayChannel relay
+                && learner.supportsSupervision()
+                && relay.channel() >= 0) {
+            learner.channel(relay.channel());
+        } else if (message instanceof QuorumMessage.ChannelRequest request
+                && learner.supportsSessionFencing()
+                && fencing.accepts(request)) {
+            effects.deliver(learner.link(), request);
+        } else {
+            learners.drop(
+                    learner, "a learner does not send " + message.getClass().getSimpleName());
+        }
+    }
+
+    // ---- synchronization
+
+    private void acceptedEpoch(Learner learner, QuorumMessage.AckEpoch ack) {
+        if (!discovery.acceptedEpoch(learner, ack)) {
+            return;
+        }
+        if (phase == Phase.DISCOVERY) {
+            discovery.count(learner, ack);
+            synchronizeIfEnough();
+        } else {
+            synchronization.begin(learner);
+        }
+    }
+
+    private void synchronizeIfEnough() {
+        if (hasEnded() || !discovery.isComplete()) {
+            return;
+        }
+        phase = Phase.SYNCHRONIZATION;
+        syncDeadlineMillis = clock.nowMillis() + clock.initMillis();
+        long proposed = members.newest().version();
+        if (proposed > initialEnd
+                && Zxid.counter(proposed) != 0
+                && proposed != members.active().version()) {
+            // The reconfiguration is not in the leader's history, so it was never committed.
+            members.proposed(null);
+        }
+        if (members.reconfigEnabled() && members.newest().version() == 0) {
+            members.proposed(members.active().withVersion(Zxid.of(discovery.epoch(), 0)));
+        }
+        storage.syncMark().complete();
+        storage.epochs().enter(discovery.epoch());
+        broadcast.choose(discovery.epoch());
+        for (Learner learner : learners.copy()) {
+            if (learner.step() == Learner.Step.ACCEPTED) {
+                synchronization.begin(learner);
+            }
+        }
+        serveIfEnough();
+    }
+
+    @Override
+    public Optional<Synchronization> synchronization() {
+        return Optional.of(synchronization);
+    }
+
+    private void acknowledged(Learner learner, long zxid) {
+        if (zxid == Zxid.of(discovery.epoch(), 0) && learner.isLive()) {
+            hasHistory(learner);
+        } else {
+            broadcast.acknowledged(learner, zxid);
+            releaseSyncs();
+        }
+    }
+
+    private void hasHistory(Learner learner) {
+        if (learner.step() != Learner.Step.SENT) {
+            return;
+        }
+        learner.synced(clock.nowMillis());
+        synchronization.resumeThrottled();
+        members.statusChanged();
+        if (serves()) {
+            publisher.publishIfDue();
+            welcome(learner);
+            broadcast.commitIfEnough();
+            releaseSyncs();
+        } else {
+            serveIfEnough();
+        }
+    }
+
+    private void welcome(Learner learner) {
+        learners.restartTimeout(learner);
+        learner.startServing(fencing);
+    }
+
+    private void serveIfEnough() {
+        boolean ownHistory = storage.epochs().durableCurrent() >= discovery.epoch()
+                && storage.syncMark().isDurable()
+                && storage.log().durableZxid() >= initialEnd;
+        if (phase != Phase.SYNCHRONIZATION || !ownHistory || !members.quorum().holds(learners::hasHistory)) {
+            return;
+        }
+        phase = Phase.BROADCAST;
+        members.statusChanged();
+        broadcast.begin();
+        storage.commit(initialEnd);
+        // A membership that is part of the initial history takes effect now.
+        members.adopt(members.newest());
+        publisher.publishIfDue();
+        effects.deliver(ZabEffects.LOCAL, fencing);
+        transitions.serve(discovery.epoch());
+        for (Learner learner : learners.all()) {
+            if (learner.step() == Learner.Step.SYNCED) {
+                welcome(learner);
+            }
+        }
+        if (!members.isVoter(members.self())) {
+            // The history ends with a reconfiguration after which this server is not a voter.
+            transitions.startElection("this server is no longer a voter");
+        }
+    }
+
+    // ---- broadcast and service
+
+    @Override
+    public boolean propose(long zxid, byte[] record) {
+        return broadcast.propose(zxid, record);
+    }
+
+    @Override
+    public void durableChanged() {
+        if (phase == Phase.DISCOVERY) {
+            discovery.durableChanged();
+            synchronizeIfEnough();
+        }
+        serveIfEnough();
+        broadcast.commitIfEnough();
+        releaseSyncs();
+    }
+
+    @Override
+    public void respond(long link, QuorumMessage response) {
+        if (response instanceof QuorumMessage.Revalidated) {
+            learners.send(link, response);
+        } else if (serves() && response instanceof QuorumMessage.Sync) {
+            syncs.add(link);
+        } else if (serves()) {
+            syncs.addResponse(link, response);
+        }
+    }
+
+    private void beforeCommit(long zxid) {
+        syncs.releaseBefore(zxid);
+    }
+
+    /** Completes the sync requests and the leader transfer that are ready, unless a commit has just ended the role. */
+    private void releaseSyncs() {
+        if (!hasEnded()) {
+            syncs.release();
+            transfer.proceed();
+        }
+    }
+
+    private void pong(Learner learner, QuorumMessage.Pong pong) {
+        if (!learner.answered()) {
+            learners.drop(learner, "responded to a ping that was not sent");
+            return;
+        }
+        if (!pong.sessions().isEmpty()) {
+            effects.deliver(learner.link(), pong);
+        }
+        syncs.endIfEnough();
+        syncs.release();
+        transfer.proceed();
+    }
+
+    @Override
+    public void membersChanged() {
+        publisher.changed();
+    }
+
+    @Override
+    public void attributesChanged() {
+        publisher.changed();
+    }
+
+    @Override
+    public void transferLeadership(long target, Consumer<TransferOutcome> callback) {
+        if (serves()) {
+            transfer.begin(target, callback);
+        } else {
+            callback.accept(TransferOutcome.NOT_LEADER);
+        }
+    }
+
+    // ---- time
+
+    @Override
+    public void tick() {
+        if (stalls.leaderMustStepDown()) {
+            transitions.startElection("this server's storage has made no progress");
+            return;
+        }
+        if (!serves() && clock.nowMillis() >= phaseEndMillis()) {
+            transitions.startElection("no quorum has synchronized with this server within initLimit");
+            return;
+        }
+        discovery.probeIfDue();
+        learners.dropSilent();
+        if (serves()) {
+            publisher.publishIfDue();
+        }
+        if (monitor.tick()) {
+            election.eligibility().isolated();
+            transitions.startElection("this leader has received no heartbeats from a quorum");
+            return;
+        }
+        if (clock.nowMillis() >= pingMillis) {
+            pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
+            wholeTick = !wholeTick;
+            stalls.dropFollowers();
+            learners.ping(broadcast.lastProposed());
+            syncs.join();
+            synchronization.resumeThrottled();
+            boolean quorate = !serves() || members.quorum().holds(learners::hasHistory);
+            if (wholeTick && !quorate) {
+                election.eligibility().isolated();
+                transitions.startElection("this leader has lost its quorum");
+            }
+        }
+        transfer.proceed();
+    }
+
+    private long phaseEndMillis() {
+        return phase == Phase.DISCOVERY ? discovery.deadlineMillis() : syncDeadlineMillis;
+    }
+
+    @Override
+    public long nextDeadlineMillis() {
+        if (serves() && publisher.isDue()) {
+            return clock.nowMillis();
+        }
+        long phaseEnd = serves() ? Long.MAX_VALUE : Math.min(phaseEndMillis(), discovery.probeMillis());
+        // Once the storage is stalled, the pings are frequent enough to decide whether to step down.
+        long end = storage.stalls().isStalled()
+                ? phaseEnd
+                : Math.min(phaseEnd, storage.stalls().deadlineMillis());
+        end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));
+        return Math.min(Math.min(pingMillis, end), learners.nextDeadlineMillis());
+    }
+
+    // ---- votes
+
+    /** Steps down if this leader has no data but the sender of the vote does. */
+    @Override
+    public void voteReceived(long serverId, ElectionNotification vote) {
+        if (election.eligibility().mustStepDownFor(serverId, vote)) {
+            transitions.startElection("server " + serverId + " has data, and this leader has none");
+            // Without this vote, the servers that have no data would elect each other again.
+            transitions.redeliver(serverId, vote);
+        } else if (serves()) {
+            monitor.voteReceived(serverId, vote);
+        } else {
+            discovery.voteReceived(serverId, vote);
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.zookit.zab.learner;
+
+import io.zookit.model.Zxid;
+import io.zookit.wire.LearnerInfo;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.election.Election;
+import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.MemberDirectory;
+import io.zookit.zab.tracker.MembershipTracker;
+
+/**
+ * A learner's side of the discovery and synchronization phases.
+ * <pre>
+ * step         ends when                                          this server then sends
+ * CONNECTING   the link is up                                     FOLLOWERINFO or OBSERVERINFO
+ * DISCOVERY    LEADERINFO arrives with the epoch
+ * CHOSEN       the accepted epoch is durable                      ACKEPOCH
+ * HISTORY      DIFF, TRUNC or SNAP, the transactions and
+ *              NEWLEADER have arrived
+ * COMPLETE     the history, then the current epoch, is durable    ACK
+ * READY        UPTODATE arrives                                   ACK
+ * SERVING      the leader is lost
+ * </pre>
+ * The accepted epoch, and the {@code SyncMark} of a server that started empty, are durable before ACKEPOCH is sent. The
+ * whole history and then the current epoch are durable before the ACK of NEWLEADER is sent.
+ */
+final class Handshake {
+    /** The progress of the handshake with the leader. */
+    private enum Step {
+        CONNECTING,
+        DISCOVERY,
+        CHOSEN,
+        HISTORY,
+        COMPLETE,
+        READY,
+        SERVING
+    }
+
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final MemberDirectory directory;
+    private final Transitions transitions;
+    private final LeaderLink link;
+    private final LeaderMonitor monitor;
+    private final PendingMembership pending;
+    private final ReceivedHistory history;
+    private Step step = Step.CONNECTING;
+    private long epoch;
+    private boolean promisedBefore;
+    private long historyEnd;
+    private long committedAtNewLeader;
+
+    Handshake(
+            LocalStorage storage,
+            MembershipTracker members,
+            Election election,
+            MemberDirectory directory,
+            Transitions transitions,
+            LeaderLink link,
+            LeaderMonitor monitor,
+            PendingMembership pending,
+            ReceivedHistory history) {
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+        this.directory = directory;
+        this.transitions = transitions;
+        this.link = link;
+        this.monitor = monitor;
+        this.pending = pending;
+        this.history = history;
+    }
+
+    Phase phase() {
+        return switch (step) {
+            case CONNECTING, DISCOVERY, CHOSEN -> Phase.DISCOVERY;
+            case HISTORY, COMPLETE, READY -> Phase.SYNCHRONIZATION;
+            case SERVING -> Phase.BROADCAST;
+        };
+    }
+
+    /** Returns the leader's last committed zxid at NEWLEADER. The leader expects an ACK for each later transaction. */
+    long committedAtNewLeader() {
+        return committedAtNewLeader;
+    }
+
+    long epoch() {
+        return epoch;
+    }
+
+    boolean receivesHistory() {
+        return step == Step.HISTORY;
+    }
+
+    boolean isComplete() {
+        return step == Step.SERVING;
+    }
+
+    void recordLeaderActivity() {
+        monitor.received();
+        link.restartReadTimeout(step == Step.READY || step == Step.SERVING);
+    }
+
+    /** Sends the first message. */
+    void connected(boolean observer) {
+        step = Step.DISCOVERY;
+        int version = LearnerInfo.PROTOCOL_VERSION
+                | LearnerInfo.SESSION_FENCING
+                | (directory.supervises() ? LearnerInfo.SUPERVISION : 0);
+        LearnerInfo info =
+                new LearnerInfo(members.self(), version, members.active().version());
+        long accepted = storage.epochs().accepted();
+        link.send(
+                observer
+                        ? new QuorumMessage.ObserverInfo(accepted, info)
+                        : new QuorumMessage.FollowerInfo(accepted, info));
+    }
+
+    void durableChanged() {
+        acceptIfDurable();
+        enterEpochIfDurable();
+    }
+
+    void received(QuorumMessage message) {
+        if (message instanceof QuorumMessage.LeaderInfo info) {
+            leaderInfo(info);
+        } else if (message instanceof QuorumMessage.Diff) {
+            begin("DIFF", storage.log().lastZxid(), history::diff);
+        } else if (message instanceof QuorumMessage.Trunc trunc) {
+            begin("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
+        } else if (message instanceof QuorumMessage.Snap snap) {
+            begin("SNAP", snap.zxid(), () -> history.snap(snap.zxid()));
+        } else if (message instanceof QuorumMessage.NewLeader newLeader) {
+            newLeader(newLeader);
+        } else if (!(message instanceof QuorumMessage.Unknown)) {
+            link.abandon("a leader does not send " + message.getClass().getSimpleName());
+        }
+    }
+
+    private void leaderInfo(QuorumMessage.LeaderInfo info) {
+        if (step != Step.DISCOVERY) {
+            link.abandon("LEADERINFO arrived twice");
+        } else if (info.epoch() < storage.epochs().accepted()) {
+            storage.floor().meetsEpoch(link.leader(), info.epoch());
+            link.abandon("the leader's epoch " + info.epoch() + " is older than the accepted epoch "
+                    + storage.epochs().accepted());
+        } else {
+            step = Step.CHOSEN;
+            epoch = info.epoch();
+            link.supervised(directory.supervises() && (info.protocolVersion() & LearnerInfo.SUPERVISION) != 0);
+            if (link.isSupervised()) {
+                link.send(new QuorumMessage.MemberUpdate(directory.own()));
+            }
+            promisedBefore = epoch == storage.epochs().accepted();
+            // Save the sync mark before the accepted epoch. If a crash left only the epoch saved, servers without data
+            // could start an epoch later than the one that contains the data.
+            election.eligibility().markMissingData(link.leader());
+            if (!promisedBefore) {
+                storage.epochs().accept(epoch);
+            }
+            acceptIfDurable();
+        }
+    }
+
+    /**
+     * Sends ACKEPOCH once the accepted epoch is durable. A current epoch of -1 excludes this server from the quorum
+     * whose promises and histories the leader relies on. This server sends -1 in three cases: it had already accepted
+     * this epoch, it has lost its data, or it reports an empty history to force a SNAP synchronization. In the last
+     * case the leader must form its quorum from other servers, because only a leader with a quorum can take a
+     * sufficiently recent snapshot.
+     */
+    private void acceptIfDurable() {
+        if (step == Step.CHOSEN
+                && storage.syncMark().isDurable()
+                && storage.epochs().durableAccepted() >= epoch) {
+            step = Step.HISTORY;
+            long last = history.ownEnd();
+            boolean hides = last != storage.log().lastZxid();
+            boolean counts = !promisedBefore && election.eligibility().isWitnessFor(link.leader()) && !hides;
+            // A server that has lost data or has only part of it holds at most a partially transferred history, so it
+            // reports epoch 0.
+            int current = election.eligibility().isIncomplete()
+                    ? 0
+                    : (int) storage.epochs().current();
+            link.send(new QuorumMessage.AckEpoch(last, counts ? current : -1));
+        }
+    }
+
+    /** Starts a synchronization that continues from a zxid, unless this server has to discard its history first. */
+    private void begin(String message, long fromZxid, Runnable beginning) {
+        if (step != Step.HISTORY || history.hasBegun()) {
+            link.abandon(message + " arrived outside the start of a synchronization");
+        } else if (election.emptyHistory().yieldsToLeader(link.leader(), fromZxid)) {
+            transitions.discardHistory(link.leader());
+        } else {
+            beginning.run();
+        }
+    }
+
+    private void newLeader(QuorumMessage.NewLeader message) {
+        if (step != Step.HISTORY || !history.hasBegun() || message.epoch() != epoch) {
+            link.abandon("NEWLEADER of epoch " + message.epoch() + " arrived out of order");
+            return;
+        }
+        byte[] config = message.config();
+        if (members.reconfigEnabled() && config != null) {
+            try {
+                pending.ofLeader(config);
+            } catch (MembershipFormatException e) {
+                link.abandon("the leader's configuration cannot be read: " + e.getMessage());
+                return;
+            }
+        }
+        step = Step.COMPLETE;
+        historyEnd = storage.log().lastZxid();
+        committedAtNewLeader = history.committedZxid();
+        enterEpochIfDurable();
+    }
+
+    /**
+     * Makes the history durable, then the current epoch, and only then acknowledges NEWLEADER. The order matters,
+     * because a saved current epoch implies that the server has the epoch's whole initial history. The {@code SyncMark}
+     * of a partial history is also cleared before the acknowledgement.
+     */
+    private void enterEpochIfDurable() {
+        if (step != Step.COMPLETE || storage.log().durableZxid() < historyEnd) {
+            return;
+        }
+        storage.syncMark().complete();
+        if (storage.epochs().current() < epoch) {
+            storage.epochs().enter(epoch);
+        }
+        if (storage.epochs().durableCurrent() >= epoch && storage.syncMark().isDurable()) {
+            step = Step.READY;
+            recordLeaderActivity();
+            link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));
+        }
+    }
+
+    /** Handles UPTODATE. Returns false if it has ended the role. */
+    boolean complete() {
+        if (step != Step.READY) {
+            link.abandon("UPTODATE arrived out of order");
+            return false;
+        }
+        step = Step.SERVING;
+        return true;
+    }
+}

@@ -1,0 +1,423 @@
+package io.zookit.zab.learner;
+
+import io.zookit.model.Zxid;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.MemberState;
+import io.zookit.wire.PeerState;
+import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.election.Election;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.role.ActiveRole;
+import io.zookit.zab.role.RetryPolicy;
+import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.MemberDirectory;
+import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.tracker.Synchronization;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The role of a follower or an observer. After the {@link Handshake}, it logs the leader's transactions, applies its
+ * commits, and forwards requests. Only a follower acknowledges proposals. A server that is not in the membership also
+ * follows, but its acknowledgements do not count toward a quorum.
+ */
+public final class LearnerRole extends ActiveRole {
+    /**
+     * The maximum number of messages buffered while the log is being truncated. The driver limits their total size
+     * ({@code ZabNode.keepsReceived}).
+     */
+    private static final int WAITING_MAX = 1 << 20;
+
+    private final ZabEffects effects;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final MemberDirectory directory;
+    private final RetryPolicy retries;
+    private final Transitions transitions;
+    private final boolean observer;
+    private final LeaderLink link;
+    private final LeaderMonitor monitor;
+    private final PendingMembership pending;
+    private final ReceivedHistory history;
+    private final Handshake handshake;
+    private final Acknowledgements acks;
+
+    /** Present on a follower with {@code observerMasterPort}. Its links have positive ids, unlike those to a leader. */
+    private final @Nullable ObserverMaster master;
+
+    /** Messages that arrived while the log was being truncated or replaced. */
+    private final ArrayDeque<QuorumMessage> waiting = new ArrayDeque<>();
+
+    /**
+     * Whether the leader has committed a transaction of its own epoch, which proves that it has a quorum. From then on,
+     * committed transactions can be applied without waiting for UPTODATE, instead of being held in memory until the
+     * whole history has arrived.
+     */
+    private boolean established;
+
+    /** The leader's {@link QuorumMessage.SessionFencing} message; {@code null} if the leader lacks that extension. */
+    private QuorumMessage.@Nullable SessionFencing fencing;
+
+    public LearnerRole(
+            ZabSettings settings,
+            NodeClock clock,
+            ZabEffects effects,
+            LocalStorage storage,
+            MembershipTracker members,
+            Election election,
+            MemberDirectory directory,
+            RetryPolicy retries,
+            Transitions transitions,
+            LeaderLink link) {
+        this.effects = effects;
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+        this.directory = directory;
+        this.retries = retries;
+        this.transitions = transitions;
+        this.link = link;
+        observer = members.selfObserves();
+        monitor = new LeaderMonitor(clock, members, election, link);
+        pending = new PendingMembership(storage.log(), members);
+        history = new ReceivedHistory(effects, storage, link, pending);
+        handshake = new Handshake(storage, members, election, directory, transitions, link, monitor, pending, history);
+        acks = new Acknowledgements(storage.log(), link);
+        master = !observer && settings.observerMasters()
+                ? new ObserverMaster(settings, clock, effects, storage.log(), members, election.peers(), link)
+                : null;
+    }
+
+    @Override
+    public PeerState state() {
+        return observer ? PeerState.OBSERVING : PeerState.FOLLOWING;
+    }
+
+    @Override
+    public Phase phase() {
+        return handshake.phase();
+    }
+
+    @Override
+    public long leader() {
+        return link.leader();
+    }
+
+    @Override
+    public long upstream() {
+        return link.upstream();
+    }
+
+    @Override
+    public Optional<Learners> learners() {
+        return Optional.ofNullable(master).map(ObserverMaster::observers);
+    }
+
+    @Override
+    public Optional<Synchronization> synchronization() {
+        return Optional.ofNullable(master).map(ObserverMaster::synchronization);
+    }
+
+    @Override
+    public boolean suspectsLeader() {
+        return monitor.suspectsLeader();
+    }
+
+    // ---- time, votes and links
+
+    @Override
+    public void enter() {
+        link.dialAfter(observer ? retries.observerConnectDelayMillis() : 0);
+    }
+
+    @Override
+    protected void leave() {
+        if (master != null) {
+            master.observers().dropAll("this server does not follow any more");
+        }
+        link.close();
+        Membership decided = pending.decidedAnyway();
+        if (decided != null) {
+            members.adopt(decided);
+        }
+        // An observer that a reconfiguration has promoted may be needed for the quorum.
+        if (observer && !members.isVoter(members.self())) {
+            retries.delayObserverElection();
+        }
+    }
+
+    @Override
+    public void tick() {
+        if (master != null) {
+            master.tick();
+        }
+        if (link.isToBeDialed()) {
+            link.dial();
+        } else if (link.isOverdue()) {
+            link.abandon("the leader did not respond in time");
+        } else {
+            monitor.tick();
+            monitor.leaveIfLeaderHasFailed();
+        }
+    }
+
+    @Override
+    public long nextDeadlineMillis() {
+        long next = Math.min(link.nextDeadlineMillis(), monitor.nextDeadlineMillis());
+        return master == null ? next : Math.min(next, master.nextDeadlineMillis());
+    }
+
+    @Override
+    public void voteReceived(long serverId, ElectionNotification vote) {
+        boolean laterRound = vote.state() == PeerState.LOOKING && vote.round() > election.round();
+        if (!observer && !handshake.isComplete() && serverId == leader() && laterRound) {
+            transitions.startElection("the elected leader, server " + serverId + ", has started a new election");
+            return;
+        }
+        if (!observer && handshake.isComplete() && election.eligibility().provesDataLoss(serverId, vote)) {
+            link.abandon("server " + serverId + " has data, and the leader has none");
+        } else {
+            monitor.voteReceived(serverId, vote, handshake.epoch());
+            monitor.leaveIfLeaderHasFailed();
+        }
+        if (hasEnded()) {
+            transitions.redeliver(serverId, vote);
+        }
+    }
+
+    @Override
+    public void leaderLinkUp(long id) {
+        if (link.is(id) && !link.isUp()) {
+            link.up();
+            handshake.connected(observer);
+        }
+    }
+
+    @Override
+    public void leaderLinkDown(long id) {
+        if (link.is(id)) {
+            link.down();
+        }
+    }
+
+    // ---- messages
+
+    @Override
+    public void received(long from, QuorumMessage message) {
+        if (master != null && from > 0) {
+            master.received(from, message);
+        } else if (link.is(from) && link.isUp()) {
+            handshake.recordLeaderActivity();
+            if (master != null && master.relayResponse(message)) {
+                return;
+            }
+            if (!storage.log().isBusy()) {
+                handle(message);
+            } else if (waiting.size() < WAITING_MAX) {
+                waiting.add(message);
+            } else {
+                link.abandon("too many messages arrived while the log was being truncated");
+            }
+        }
+    }
+
+    private void handle(QuorumMessage message) {
+        if (message instanceof QuorumMessage.Proposal proposal) {
+            append(proposal.zxid(), proposal.txn());
+        } else if (message instanceof QuorumMessage.Commit commit) {
+            commitReceived(commit.zxid(), Membership.NO_SERVER);
+        } else if (message instanceof QuorumMessage.Inform inform) {
+            if (append(inform.zxid(), inform.txn())) {
+                commitReceived(inform.zxid(), Membership.NO_SERVER);
+            }
+        } else if (message instanceof QuorumMessage.Ping ping) {
+            if (handshake.isComplete()) {
+                link.respondToPing(ping.zxid());
+            }
+        } else if (message instanceof QuorumMessage.Sync
+                || message instanceof QuorumMessage.Revalidated
+                || message instanceof QuorumMessage.ChannelResponse) {
+            effects.deliver(ZabEffects.LOCAL, message);
+        } else if (message instanceof QuorumMessage.Heartbeat heartbeat
+                && link.isSupervised()
+                && handshake.isComplete()) {
+            monitor.heartbeat(heartbeat.timeoutMillis());
+        } else if (message instanceof QuorumMessage.MemberStates states && link.isSupervised()) {
+            directory.replace(states.members());
+            directory.report();
+            if (master != null) {
+                master.membersReported(states);
+            }
+        } else if (message instanceof QuorumMessage.LeaderTransfer transfer && link.isSupervised()) {
+            link.abandonFor(transfer.successor(), Transitions.TRANSFER_REASON + transfer.successor());
+        } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
+            activate(activate.zxid(), activate.designatedLeader());
+        } else if (message instanceof QuorumMessage.InformAndActivate activate) {
+            if (append(activate.zxid(), activate.txn())) {
+                activate(activate.zxid(), activate.designatedLeader());
+            }
+        } else if (message instanceof QuorumMessage.SessionFencing announced) {
+            fencing = announced;
+        } else if (message instanceof QuorumMessage.UpToDate) {
+            upToDate();
+        } else {
+            handshake.received(message);
+        }
+    }
+
+    /** Appends a transaction from the leader. Returns false if that has ended the role. */
+    private boolean append(long zxid, byte[] txn) {
+        boolean appended = history.append(zxid, txn);
+        if (appended && !observer) {
+            acks.appended(zxid);
+        }
+        return appended;
+    }
+
+    private void commitReceived(long zxid, long designatedLeader) {
+        if (history.commit(zxid)) {
+            if (master != null) {
+                master.committed(zxid, designatedLeader);
+            }
+            established |= Zxid.epoch(zxid) == handshake.epoch();
+            applyCommits();
+        }
+    }
+
+    /** Applies the leader's commits. Before UPTODATE they are applied only if the leader is known to have a quorum. */
+    private void applyCommits() {
+        if (handshake.isComplete() || (established && !storage.log().isBusy())) {
+            storage.commit(history.committedZxid());
+        }
+    }
+
+    private void upToDate() {
+        if (!handshake.complete()) {
+            return;
+        }
+        long epoch = handshake.epoch();
+        Membership next = pending.decided(history.committedZxid());
+        if (next != null && !adopt(next)) {
+            return;
+        }
+        link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));
+        if (storage.log().origin() == HistoryOrigin.UNKNOWN) {
+            storage.log().origin(election.peers().originOf(leader()));
+            storage.floor().saveIfDue();
+        }
+        if (master != null) {
+            master.begin(epoch, history.committedZxid(), link.isSupervised() ? fencing : null);
+        }
+        storage.commit(history.committedZxid());
+        if (fencing != null) {
+            effects.deliver(ZabEffects.LOCAL, fencing);
+        }
+        if (!link.isSupervised()) {
+            reportUnsupervised();
+        }
+        transitions.serve(epoch);
+        acks.start(handshake.committedAtNewLeader());
+        durableChanged();
+    }
+
+    @Override
+    public void logReplaced() {
+        if (!handshake.receivesHistory() || !history.replaced()) {
+            return;
+        }
+        handshake.recordLeaderActivity();
+        while (!hasEnded() && !waiting.isEmpty()) {
+            handle(waiting.remove());
+        }
+    }
+
+    @Override
+    public void durableChanged() {
+        handshake.durableChanged();
+        applyCommits();
+        acks.sendDurable();
+    }
+
+    // ---- reconfiguration
+
+    private void activate(long zxid, long designatedLeader) {
+        Membership next = members.proposed();
+        if (next == null || next.version() != zxid) {
+            link.abandon("the leader activates " + Zxid.text(zxid) + ", which is not a reconfiguration that it sent");
+            return;
+        }
+        commitReceived(zxid, designatedLeader);
+        if (hasEnded()) {
+            return;
+        }
+        // The reconfiguration is committed by now, so a client that requested it through this server gets its response
+        // before the server stops serving.
+        if (adopt(next) && designatedLeader != leader()) {
+            link.abandonFor(
+                    designatedLeader, "the reconfiguration gives the ensemble another leader, " + designatedLeader);
+        }
+    }
+
+    /**
+     * Activates a membership. If the membership changes this server from an observer to a follower or the reverse,
+     * disconnects from the leader and returns false.
+     */
+    public boolean adopt(Membership next) {
+        boolean stays = next.isObserver(members.self()) == members.active().isObserver(members.self());
+        members.adopt(next);
+        if (!stays) {
+            link.abandon("the reconfiguration gives this server another role");
+        }
+        return stays;
+    }
+
+    // ---- calls from the replica
+
+    @Override
+    public void attributesChanged() {
+        if (link.isSupervised()) {
+            link.send(new QuorumMessage.MemberUpdate(directory.own()));
+        } else if (handshake.isComplete()) {
+            reportUnsupervised();
+        }
+    }
+
+    /** Reports member status to the replica when the leader does not support member reports. */
+    private void reportUnsupervised() {
+        if (directory.supervises()) {
+            directory.replace(List.of(MemberState.unknown(leader()).withConnected(true)));
+            directory.report();
+        }
+    }
+
+    @Override
+    public void touched(long sessionId, int timeoutMillis) {
+        if (handshake.isComplete()) {
+            link.touched(sessionId, timeoutMillis);
+        }
+    }
+
+    @Override
+    public void request(QuorumMessage request) {
+        boolean accepted =
+                !(request instanceof QuorumMessage.ChannelRequest typed) || (fencing != null && fencing.accepts(typed));
+        if (!handshake.isComplete() || !accepted) {
+            return;
+        }
+        if (master == null) {
+            link.sendRequest(ZabEffects.LOCAL, request);
+        } else {
+            master.relayRequest(ZabEffects.LOCAL, request);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.zookit.zab.learner;
+
+import io.zookit.model.Zxid;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.Reconfiguration;
+import io.zookit.zab.storage.History;
+import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.zab.storage.LocalStorage;
+
+/**
+ * Validates and stores the history that a learner receives from its leader: DIFF, TRUNC or SNAP, followed by
+ * transactions and commits. An invalid message ends the role. A method with a boolean result then returns false.
+ */
+final class ReceivedHistory {
+    private final ZabEffects effects;
+    private final LocalStorage storage;
+    private final LeaderLink link;
+    private final PendingMembership pending;
+    private boolean begun;
+    private long committedZxid;
+
+    ReceivedHistory(ZabEffects effects, LocalStorage storage, LeaderLink link, PendingMembership pending) {
+        this.effects = effects;
+        this.storage = storage;
+        this.link = link;
+        this.pending = pending;
+    }
+
+    /** Returns the last zxid to report to the leader, or 0 to force a snapshot. */
+    long ownEnd() {
+        return storage.wantsSnapshot() ? 0 : storage.log().lastZxid();
+    }
+
+    boolean hasBegun() {
+        return begun;
+    }
+
+    /** Returns the zxid up to which the leader has reported the history as committed. */
+    long committedZxid() {
+        return committedZxid;
+    }
+
+    void diff() {
+        begun = true;
+        committedZxid = storage.log().lastZxid();
+        if (ownEnd() != committedZxid) {
+            link.abandon("the leader sends a DIFF although this server requested a snapshot");
+        }
+    }
+
+    void trunc(long zxid) {
+        begun = true;
+        committedZxid = zxid;
+        if (storage.floor().forbids(link.leader(), zxid)) {
+            link.abandon("the leader requests a truncation that would remove "
+                    + Zxid.text(storage.floor().zxid()) + ", which is committed");
+        } else if (zxid > storage.log().lastZxid()) {
+            link.abandon("the leader requests a truncation after " + Zxid.text(zxid) + ", but the log ends with "
+                    + Zxid.text(storage.log().lastZxid()));
+        } else if (zxid < storage.log().history().afterZxid()) {
+            storage.wantsSnapshot(true);
+            link.abandon("the log begins after " + Zxid.text(zxid)
+                    + ", where the leader requests a truncation; a snapshot is needed");
+        } else if (zxid < storage.log().lastZxid()) {
+            storage.log().truncate(zxid);
+        }
+    }
+
+    void snap(long zxid) {
+        begun = true;
+        if (storage.floor().forbids(link.leader(), zxid)) {
+            link.abandon("the leader's snapshot of " + Zxid.text(zxid) + " is older than the committed zxid "
+                    + Zxid.text(storage.floor().zxid()));
+            return;
+        }
+        if (storage.floor().zxid() == 0) {
+            storage.log().origin(HistoryOrigin.UNKNOWN);
+        }
+        committedZxid = zxid;
+        storage.log().beginInstallation();
+        effects.installSnapshot(link.link(), zxid);
+    }
+
+    /** Verifies the end of the log after a truncation or a snapshot installation. */
+    boolean replaced() {
+        if (storage.log().lastZxid() != committedZxid) {
+            link.abandon("the log ends with " + Zxid.text(storage.log().lastZxid()) + ", but the leader requested "
+                    + Zxid.text(committedZxid));
+            return false;
+        }
+        storage.wantsSnapshot(false);
+        return true;
+    }
+
+    /** Appends a transaction. A duplicate of the last one is ignored. */
+    boolean append(long zxid, byte[] txn) {
+        if (!begun) {
+            link.abandon("a transaction arrived before DIFF, TRUNC or SNAP");
+            return false;
+        }
+        if (zxid == storage.log().lastZxid()) {
+            return true;
+        }
+        if (!History.follows(zxid, storage.log().lastZxid())) {
+            link.abandon("the leader sends " + Zxid.text(zxid) + " after "
+                    + Zxid.text(storage.log().lastZxid()) + ": transactions are missing in between");
+            return false;
+        }
+        storage.log().append(zxid, txn);
+        Membership next = Reconfiguration.in(zxid, txn);
+        if (next != null) {
+            pending.inHistory(next, committedZxid);
+        }
+        return true;
+    }
+
+    /** Records that the history is committed up to a zxid. */
+    boolean commit(long zxid) {
+        if (!begun || zxid > storage.log().lastZxid()) {
+            link.abandon("the leader commits " + Zxid.text(zxid) + "; the last it sent is "
+                    + Zxid.text(storage.log().lastZxid()));
+            return false;
+        }
+        committedZxid = Math.max(committedZxid, zxid);
+        return true;
+    }
+}

@@ -1,0 +1,80 @@
+package io.zookit.zab.role;
+
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabSettings;
+import io.zookit.zab.membership.Membership;
+import java.util.List;
+import java.util.Random;
+
+/** Decides when a server starts its next election, and when and where an observer connects. Kept across role changes. */
+public final class RetryPolicy {
+    private static final long BACKOFF_MILLIS_MIN = 50;
+    private static final long BACKOFF_MILLIS_MAX = 2_000;
+
+    private final ZabSettings settings;
+    private final NodeClock clock;
+    private final Random random;
+
+    /** The number of consecutive failed attempts to lead or follow. */
+    private int failures;
+
+    private long observerMasterAttempts;
+    private long earliestElectionMillis = Long.MIN_VALUE;
+
+    public RetryPolicy(ZabSettings settings, NodeClock clock, long seed) {
+        this.settings = settings;
+        this.clock = clock;
+        this.random = new Random(seed);
+    }
+
+    public void attemptEnded(boolean succeeded) {
+        failures = succeeded ? 0 : failures + 1;
+    }
+
+    /** Returns when this server casts its first vote in an election that starts now. */
+    public long firstVoteMillis() {
+        return Math.max(clock.nowMillis() + retryPauseMillis(), earliestElectionMillis);
+    }
+
+    /** Postpones the next election of a disconnected observer. */
+    public void delayObserverElection() {
+        earliestElectionMillis =
+                clock.nowMillis() + randomMillis(settings.observerLimits().electionDelayMillis());
+    }
+
+    public int observerConnectDelayMillis() {
+        return randomMillis(settings.observerLimits().reconnectDelayMillis());
+    }
+
+    /** Returns a random delay below a bound. A bound of zero consumes no randomness. */
+    private int randomMillis(int boundMillis) {
+        return boundMillis == 0 ? 0 : random.nextInt(boundMillis);
+    }
+
+    /** Returns the delay before the next attempt: zero at first, then an exponential backoff with jitter. */
+    private int retryPauseMillis() {
+        if (failures == 0) {
+            return 0;
+        }
+        int doublings = Math.min(failures - 1, 16);
+        long longest = Math.min(BACKOFF_MILLIS_MIN << doublings, BACKOFF_MILLIS_MAX);
+        return (int) (longest / 2 + random.nextInt((int) Math.max(longest / 2, 1)));
+    }
+
+    /**
+     * Returns the server to which this observer connects. Observers are spread over the followers by their ids, and
+     * each new attempt uses the next follower. After twice as many consecutive failures as there are followers, an
+     * observer connects to the leader, so that it can serve even if no follower has {@code observerMasterPort}
+     * configured.
+     */
+    public long chooseObserverMaster(Membership membership, long leader) {
+        List<Long> followers =
+                membership.voters().stream().filter(id -> id != leader).toList();
+        if (!settings.observerMasters()
+                || followers.isEmpty()
+                || failures % (2 * followers.size() + 1) == 2 * followers.size()) {
+            return leader;
+        }
+        return followers.get(Math.floorMod(settings.serverId() + observerMasterAttempts++, followers.size()));
+    }
+}

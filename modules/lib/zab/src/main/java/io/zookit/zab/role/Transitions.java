@@ -1,0 +1,27 @@
+package io.zookit.zab.role;
+
+import io.zookit.wire.ElectionNotification;
+
+/** The role changes that a role can request. Each takes effect before the method returns. A reason is a phrase for the log. */
+public interface Transitions {
+    /** The reason for the election of a leader transfer, without the successor's id. */
+    String TRANSFER_REASON = "the leadership is being transferred to server ";
+
+    /** Ends the election, and leads, follows or observes. */
+    void elected(long leader);
+
+    /** Starts serving in the current role. At this point the server has the history of a quorum. */
+    void serve(long epoch);
+
+    /** Ends the current role and starts a new election. */
+    void startElection(String reason);
+
+    /** Starts a new election in which the first vote is for the given server. */
+    void startElectionFor(long leader, String reason);
+
+    /** Ends the role, discards a history without client writes in favor of another server's, and looks for a leader. */
+    void discardHistory(long serverId);
+
+    /** Passes the vote that has ended a role to the next role, because the sender would not resend it soon. */
+    void redeliver(long serverId, ElectionNotification vote);
+}

@@ -1,0 +1,218 @@
+package io.zookit.zab.storage;
+
+import io.zookit.model.Check;
+import io.zookit.model.Zxid;
+import io.zookit.zab.driver.ZabSettings;
+import java.nio.ByteBuffer;
+
+/**
+ * Tracks which transactions this server's log contains and how many of them are durable. Truncating the log and
+ * replacing it with a snapshot are asynchronous operations. While either is in progress, nothing is appended, and
+ * earlier appends that complete are not reported as progress.
+ */
+public final class LocalLog {
+    /** The storage operation in progress, other than appends. */
+    private enum Work {
+        NONE,
+        TRUNCATING,
+        RELOADING,
+        INSTALLING
+    }
+
+    /** The heap that a transaction takes while it waits for the disk, in addition to its record. */
+    private static final int QUEUE_ENTRY_BYTES = 64;
+
+    /** The limit of the backlog, as a multiple of the limit of the in-memory history. */
+    private static final int BACKLOG_FACTOR = 8;
+
+    private final StorageEffects effects;
+    private final long backlogBytesMax;
+    private final RecentLog recent;
+
+    /**
+     * The history up to some transaction of the newest epoch. The current history is this one extended to
+     * {@link #lastZxid}.
+     */
+    private History base;
+
+    private long lastZxid;
+    private long durableZxid;
+
+    /** The heap that the transactions after {@link #durableZxid} take. */
+    private long backlogBytes;
+
+    /** The {@link HistoryOrigin} of the history. */
+    private long origin;
+
+    private long firstWriteZxid;
+    private Work work = Work.NONE;
+
+    LocalLog(ZabSettings.Limits limits, History stored, long origin, long firstWriteZxid, StorageEffects effects) {
+        this.firstWriteZxid = firstWriteZxid;
+        this.effects = effects;
+        this.backlogBytesMax = Math.min(BACKLOG_FACTOR * limits.historyBytesMax(), limits.linkBytesMax());
+        this.base = stored;
+        this.origin = origin;
+        this.lastZxid = stored.lastZxid();
+        this.durableZxid = lastZxid;
+        this.recent = new RecentLog(limits.historyTransactionsMax(), limits.historyBytesMax(), lastZxid);
+    }
+
+    public RecentLog recent() {
+        return recent;
+    }
+
+    /** Returns the last appended zxid. */
+    public long lastZxid() {
+        return lastZxid;
+    }
+
+    /** Returns the last durable zxid. */
+    public long durableZxid() {
+        return durableZxid;
+    }
+
+    boolean isDurable() {
+        return durableZxid == lastZxid;
+    }
+
+    /**
+     * Returns whether the <em>backlog</em>, the transactions that are not durable yet, has reached its limit. They stay in
+     * the {@link RecentLog}, like those that are queued for a slow learner.
+     */
+    public boolean isBacklogFull() {
+        return backlogBytes > backlogBytesMax;
+    }
+
+    public boolean isBusy() {
+        return work != Work.NONE;
+    }
+
+    public History history() {
+        return lastZxid == base.lastZxid() ? base : base.with(lastZxid);
+    }
+
+    public long origin() {
+        return origin;
+    }
+
+    /**
+     * Sets the origin to the one reported by a member with the same history, or resets it when the history is replaced.
+     */
+    public void origin(long origin) {
+        this.origin = origin;
+    }
+
+    /** Returns an upper bound for the zxid of the first client write, or {@link FirstWrite#NO_ZXID}. */
+    public long firstWriteZxid() {
+        return firstWriteZxid;
+    }
+
+    public void append(long zxid, byte[] record) {
+        Check.state(!isBusy(), "nothing is appended while the log is being truncated or replaced");
+        if (!History.follows(zxid, lastZxid)) {
+            throw new IllegalStateException(
+                    Zxid.text(zxid) + " does not follow " + Zxid.text(lastZxid) + " in the log");
+        }
+        if (Zxid.epoch(zxid) != Zxid.epoch(lastZxid)) {
+            base = history();
+        }
+        if (lastZxid == 0) {
+            origin = HistoryOrigin.of(record);
+        }
+        if (firstWriteZxid == FirstWrite.NO_ZXID && FirstWrite.isWrite(ByteBuffer.wrap(record))) {
+            firstWriteZxid = zxid;
+        }
+        lastZxid = zxid;
+        recent.add(zxid, record);
+        backlogBytes += QUEUE_ENTRY_BYTES + record.length;
+        effects.append(zxid, record);
+    }
+
+    /** Records that the log is durable up to a zxid. Returns whether the role must be notified of progress. */
+    public boolean appended(long zxid) {
+        if (work == Work.INSTALLING) {
+            // Record the durable zxid even during a snapshot installation: the snapshot may be abandoned, and the
+            // storage will not report this append again.
+            advanceDurable(zxid);
+            return false;
+        }
+        if (isBusy() || zxid <= durableZxid) {
+            return false;
+        }
+        Check.state(zxid <= lastZxid, "the storage reports a durable zxid that was never appended");
+        advanceDurable(zxid);
+        return true;
+    }
+
+    private void advanceDurable(long zxid) {
+        for (int i = recent.indexAfter(durableZxid); i < recent.size() && recent.zxid(i) <= zxid; i++) {
+            backlogBytes -= QUEUE_ENTRY_BYTES + recent.record(i).length;
+        }
+        durableZxid = Math.max(durableZxid, zxid);
+    }
+
+    public void truncate(long zxid) {
+        Check.state(!isBusy(), "the log is already being truncated or replaced");
+        work = Work.TRUNCATING;
+        effects.truncate(zxid);
+    }
+
+    /**
+     * Removes the whole history, snapshots included. The storage reports completion as it does for a truncation to 0.
+     */
+    void discard() {
+        Check.state(!isBusy(), "the log is discarded while it is being truncated or replaced");
+        work = Work.TRUNCATING;
+        origin = HistoryOrigin.UNKNOWN;
+        effects.discardHistory();
+    }
+
+    public void truncated(long zxid) {
+        Check.state(work == Work.TRUNCATING, "the storage reports a truncation that was not requested");
+        Check.state(zxid <= lastZxid, "the log is longer after the truncation than before");
+        base = history().upTo(zxid);
+        lastZxid = zxid;
+        durableZxid = zxid;
+        backlogBytes = 0;
+        recent.truncate(zxid);
+        if (firstWriteZxid > zxid || zxid == 0) {
+            firstWriteZxid = FirstWrite.NO_ZXID;
+        }
+        work = Work.RELOADING;
+        effects.reload();
+    }
+
+    public void reloaded() {
+        Check.state(work == Work.RELOADING, "the storage reports a reload that was not requested");
+        work = Work.NONE;
+    }
+
+    public void beginInstallation() {
+        Check.state(!isBusy(), "a snapshot is installed while the log is being truncated or replaced");
+        work = Work.INSTALLING;
+    }
+
+    public void installed(long zxid, boolean hasWrites) {
+        Check.state(work == Work.INSTALLING, "the storage reports a snapshot installation that was not requested");
+        base = History.startingAt(zxid);
+        firstWriteZxid = hasWrites ? zxid : FirstWrite.NO_ZXID;
+        lastZxid = zxid;
+        durableZxid = zxid;
+        backlogBytes = 0;
+        recent.restart(zxid);
+        work = Work.NONE;
+    }
+
+    public void abandoned() {
+        Check.state(work == Work.INSTALLING, "the storage reports an abandoned snapshot that was not requested");
+        work = Work.NONE;
+    }
+
+    /** Records that the on-disk log has been purged up to and including a zxid. */
+    public void purged(long afterZxid) {
+        if (!isBusy() && afterZxid > base.afterZxid() && afterZxid <= lastZxid) {
+            base = history().after(afterZxid);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.zookit.zab.storage;
+
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.driver.ZabSettings;
+
+/** This server's durable state, how much of it the disk has confirmed, and how much of the log is committed. */
+public final class LocalStorage {
+    private final ZabEffects effects;
+    private final LocalLog log;
+    private final Epochs epochs;
+    private final SyncMark syncMark;
+    private final CommitFloor floor;
+    private final StorageStallDetector stalls;
+    private long committedZxid;
+    private boolean wantsSnapshot;
+
+    public LocalStorage(
+            ZabSettings settings, NodeClock clock, ZabEffects effects, StorageEffects disk, StoredState stored) {
+        this.effects = effects;
+        this.log = new LocalLog(settings.limits(), stored.history(), stored.origin(), stored.firstWriteZxid(), disk);
+        this.epochs = new Epochs(stored, disk);
+        this.syncMark = new SyncMark(stored, disk);
+        this.floor = new CommitFloor(clock, effects, log, disk, stored);
+        this.stalls = new StorageStallDetector(clock, log, epochs);
+    }
+
+    public LocalLog log() {
+        return log;
+    }
+
+    public Epochs epochs() {
+        return epochs;
+    }
+
+    public SyncMark syncMark() {
+        return syncMark;
+    }
+
+    public CommitFloor floor() {
+        return floor;
+    }
+
+    public StorageStallDetector stalls() {
+        return stalls;
+    }
+
+    public long committedZxid() {
+        return committedZxid;
+    }
+
+    /**
+     * Raises the commit watermark. The transactions are durable on a quorum, which need not include this server, so a
+     * slow local disk does not delay this server's clients.
+     */
+    public void commit(long zxid) {
+        if (zxid > committedZxid) {
+            committedZxid = zxid;
+            effects.commit(zxid);
+        }
+        floor.rise(committedZxid);
+        log.recent().trim(Math.min(committedZxid, log.durableZxid()));
+    }
+
+    /**
+     * Returns whether this server must request a snapshot, because the leader wants to truncate transactions that the
+     * local snapshot contains.
+     */
+    public boolean wantsSnapshot() {
+        return wantsSnapshot;
+    }
+
+    public void wantsSnapshot(boolean wants) {
+        wantsSnapshot = wants;
+    }
+
+    /** Discards the whole history. The epochs are kept. */
+    public void discard() {
+        committedZxid = 0;
+        wantsSnapshot = false;
+        floor.reset();
+        log.discard();
+    }
+}

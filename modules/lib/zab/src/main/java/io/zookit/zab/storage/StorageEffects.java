@@ -1,0 +1,52 @@
+package io.zookit.zab.storage;
+
+/**
+ * The storage operations that a node requests from its driver, under the rules of {@code ZabEffects}. Together with
+ * {@code ZabEffects.installSnapshot} and {@code ZabEffects.membershipChanged} they form one queue, and their completion
+ * events must arrive in that order.
+ */
+public interface StorageEffects {
+    /**
+     * Appends a transaction to the log. {@code ZabNode.appended} follows once this transaction or a later one is
+     * durable. The replica (the local server) applies the transaction when {@code ZabEffects.commit} reaches its zxid.
+     */
+    void append(long zxid, byte[] record);
+
+    /** Saves both epochs durably and atomically. {@code ZabNode.epochsSaved} follows. */
+    void saveEpochs(long acceptedEpoch, long currentEpoch);
+
+    /**
+     * Durably saves the sync mark, which records an incomplete synchronization with a leader. The mark becomes
+     * {@link StoredState#unsynced} at the next startup. {@code ZabNode.unsyncedSaved} follows.
+     */
+    void saveUnsynced(Unsynced unsynced);
+
+    /**
+     * Durably saves the commit floor (the highest zxid known to be committed) and the {@link HistoryOrigin}, which
+     * become {@link StoredState#committedZxid} and {@link StoredState#origin} at the next startup. The save should not
+     * delay the log, and a later one may replace it. The exception is a floor of 0, which must be durable before any
+     * later storage effect. {@code ZabNode.committedSaved} may follow.
+     */
+    default void saveCommitted(long zxid, long origin) {}
+
+    /**
+     * Durably removes every transaction after {@code zxid}, first from the snapshots and then from the log.
+     * {@code ZabNode.truncated} follows with the last remaining zxid. Only transactions that were never reported as
+     * committed to any server are removed.
+     */
+    void truncate(long zxid);
+
+    /**
+     * Durably removes the log and all snapshots. Requested only if they contain no client write.
+     * {@code ZabNode.truncated} follows with 0. The default suits a driver without snapshots.
+     */
+    default void discardHistory() {
+        truncate(0);
+    }
+
+    /**
+     * Removes the truncated transactions from the replica, if necessary by rebuilding its state. {@code ZabNode.stateReloaded}
+     * follows.
+     */
+    void reload();
+}

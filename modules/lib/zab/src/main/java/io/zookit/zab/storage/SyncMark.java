@@ -1,0 +1,90 @@
+package io.zookit.zab.storage;
+
+import io.zookit.model.Check;
+
+/**
+ * A durable marker which records that this server has not yet been fully synchronized by a leader. The marker is saved
+ * before synchronization stores any data, and removed when synchronization completes. Without it, a server that
+ * restarts during synchronization could not tell that its data is incomplete. The marker has two values:
+ *
+ * <ul>
+ *   <li>{@link Unsynced#YES}: the server may have lost transactions that it once acknowledged, so its vote is
+ *       unreliable. The server is treated as down until it receives UPTODATE from a leader that a quorum has accepted.
+ *   <li>{@link Unsynced#PART}: the server has lost nothing, but started with an empty log and has received only part of
+ *       the leader's data. The server cannot become the leader and does not vote for a server without data.
+ * </ul>
+ *
+ * <p><b>Safety.</b> Suppose that most voters lose their data and restart while the one server with data is unreachable.
+ * Without the marker, they could elect a leader that has only a partial copy of the data, and the rest of the data
+ * would be lost.
+ *
+ * <p><b>Liveness.</b> The marker prevents an election only if a majority has lost data. Otherwise every quorum contains
+ * a server that acknowledged the last committed transaction, and the marked servers can vote for that server. That
+ * server is not marked, because a server removes its marker before it acknowledges anything.
+ *
+ * <p>In the discovery phase, a marked server counts toward the quorum but reports current epoch 0. The leader therefore
+ * never steps down because a partial history appears newer than its own.
+ */
+public final class SyncMark {
+    private final StorageEffects effects;
+    private Unsynced made;
+
+    /** Whether an operator has confirmed that the server may continue with the data that it has. */
+    private boolean overruled;
+
+    /** The number of saves that the storage has not confirmed yet. */
+    private int open;
+
+    SyncMark(StoredState stored, StorageEffects effects) {
+        this.effects = effects;
+        this.made = stored.unsynced();
+        this.overruled = stored.emptyVote() == EmptyVote.ALWAYS && made != Unsynced.NO;
+    }
+
+    /** Saves a marker if it is more restrictive than the current one. */
+    public void make(Unsynced unsynced) {
+        if (unsynced.compareTo(made) > 0) {
+            save(unsynced);
+        }
+    }
+
+    /**
+     * Removes a {@link Unsynced#PART} marker, even one that an operator has overruled, because this server has the
+     * whole initial history of an epoch or is its leader. The removal must be durable before the server acknowledges
+     * that history, because after the acknowledgement the server's log counts as a complete history of that epoch.
+     */
+    public void complete() {
+        if (made == Unsynced.PART) {
+            remove();
+        }
+    }
+
+    public void remove() {
+        overruled = false;
+        if (made != Unsynced.NO) {
+            save(Unsynced.NO);
+        }
+    }
+
+    private void save(Unsynced unsynced) {
+        made = unsynced;
+        open++;
+        effects.saveUnsynced(unsynced);
+    }
+
+    public void saved(Unsynced unsynced) {
+        Check.state(open > 0, "the storage saved a mark that was not requested");
+        open--;
+        Check.state(open > 0 || unsynced == made, "the storage saved a different mark than was requested");
+    }
+
+    /** Returns whether this server has received only part of the committed data, without having lost any. */
+    public boolean isPart() {
+        return made == Unsynced.PART && !overruled;
+    }
+
+    /** Returns whether the current marker would survive a crash. */
+    public boolean isDurable() {
+        return open == 0;
+    }
+}

@@ -1,0 +1,20 @@
+package io.zookit.zab.storage;
+
+/**
+ * Records whether this server's last synchronization with a leader was left incomplete. The value is stored durably,
+ * because the log alone does not show whether it is complete. See {@link SyncMark}.
+ */
+public enum Unsynced {
+    /** Nothing is known to be missing. */
+    NO,
+    /**
+     * The server was empty when a leader with committed data started to synchronize it, and has not received all of it.
+     * It has lost nothing that it acknowledged. It votes for servers with data and is not a candidate.
+     */
+    PART,
+    /**
+     * The server started empty, may have lost data, and has not been fully synchronized since. It abstains from
+     * elections unless an operator has confirmed that nothing was lost.
+     */
+    YES
+}

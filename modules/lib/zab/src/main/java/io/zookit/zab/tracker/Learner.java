@@ -1,0 +1,340 @@
+package io.zookit.zab.tracker;
+
+import io.zookit.wire.LearnerInfo;
+import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.ZabEffects;
+import io.zookit.zab.membership.Membership;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/** The leader's state for one learner (follower or observer), for the lifetime of one connection. */
+public final class Learner {
+    /** The progress of the handshake. */
+    public enum Step {
+        /** Connected; FOLLOWERINFO or OBSERVERINFO is expected. */
+        CONNECTED,
+        /** The learner is waiting for LEADERINFO, or its ACKEPOCH is expected. */
+        DISCOVERY,
+        /** The learner has accepted the epoch, and is waiting for a quorum to do so or for its turn to synchronize. */
+        ACCEPTED,
+        /** A snapshot or part of the on-disk log is being sent. */
+        STREAMING,
+        /** The whole history has been sent; the ACK of NEWLEADER is expected. */
+        SENT,
+        /** The learner has the history and is waiting for a quorum to have it. */
+        SYNCED,
+        /** UPTODATE has been sent. */
+        SERVING
+    }
+
+    /** The approximate size of a message, excluding its transaction. */
+    private static final int MESSAGE_BYTES = 32;
+
+    private final ZabEffects effects;
+    private final long link;
+
+    /** For each outstanding ping, the number of bytes that were sent before it. */
+    private final ArrayDeque<Long> pings = new ArrayDeque<>();
+
+    private Step step = Step.CONNECTED;
+    private long serverId = Membership.NO_SERVER;
+    private boolean observer;
+    private boolean supportsSessionFencing;
+    private boolean supportsSupervision;
+    private boolean sendsHeartbeats;
+    private int channel;
+    private long receivedMillis;
+    private boolean leaderInfoSent;
+    private boolean throttled;
+    private boolean needsSnapshot;
+    private long lastZxid;
+    private int currentEpoch;
+    private long streamedThrough;
+    private long historyEnd;
+    private long ackedZxid;
+    private long deadlineMillis;
+    private long progressMillis;
+    private long ackMillis;
+    private long sentBytes;
+    private long confirmedBytes;
+    private long pingsSent;
+    private long pingsAnswered;
+    private long roundPing = Long.MAX_VALUE;
+
+    Learner(ZabEffects effects, long link, long deadlineMillis) {
+        this.effects = effects;
+        this.link = link;
+        this.deadlineMillis = deadlineMillis;
+    }
+
+    public long link() {
+        return link;
+    }
+
+    /**
+     * Returns the id under which the replica receives this learner's current requests: the link id, with the number of
+     * the current {@link QuorumMessage.RelayChannel} in the upper 32 bits. Each observer whose requests a follower
+     * relays thus has its own id as a session owner.
+     */
+    public long source() {
+        return link | (long) channel << Integer.SIZE;
+    }
+
+    /** Returns the link id in a result of {@link #source}. */
+    static long linkOf(long source) {
+        return (int) source;
+    }
+
+    public void channel(int channel) {
+        this.channel = channel;
+    }
+
+    public Step step() {
+        return step;
+    }
+
+    public void step(Step step) {
+        this.step = step;
+    }
+
+    public long serverId() {
+        return serverId;
+    }
+
+    public boolean isObserver() {
+        return observer;
+    }
+
+    public boolean supportsSessionFencing() {
+        return supportsSessionFencing;
+    }
+
+    /** Returns whether both sides support heartbeats, member reports and leader transfer. */
+    public boolean supportsSupervision() {
+        return supportsSupervision;
+    }
+
+    /**
+     * Returns whether heartbeats are expected from the learner. They are expected from the time the leader sends the
+     * learner a heartbeat timeout until the learner confirms that it has disabled its heartbeats.
+     */
+    public boolean sendsHeartbeats() {
+        return sendsHeartbeats;
+    }
+
+    public void sendsHeartbeats(boolean sends) {
+        sendsHeartbeats = sends;
+    }
+
+    /** Returns when the last message arrived, as measured by {@code HeartbeatTimer.activeMillis}. */
+    public long receivedMillis() {
+        return receivedMillis;
+    }
+
+    public void receivedMillis(long millis) {
+        receivedMillis = millis;
+    }
+
+    void introduce(long serverId, boolean observer, boolean supportsSessionFencing, boolean supportsSupervision) {
+        this.supportsSessionFencing = supportsSessionFencing;
+        this.supportsSupervision = supportsSupervision;
+        this.serverId = serverId;
+        this.observer = observer;
+        this.step = Step.DISCOVERY;
+    }
+
+    public boolean leaderInfoSent() {
+        return leaderInfoSent;
+    }
+
+    public void sendLeaderInfo(long epoch, boolean supervised) {
+        leaderInfoSent = true;
+        int flags = supervised ? LearnerInfo.SUPERVISION : 0;
+        send(new QuorumMessage.LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION | flags));
+    }
+
+    public long lastZxid() {
+        return lastZxid;
+    }
+
+    public int currentEpoch() {
+        return currentEpoch;
+    }
+
+    public void accepted(long lastZxid, int currentEpoch) {
+        this.lastZxid = lastZxid;
+        this.currentEpoch = currentEpoch;
+        this.step = Step.ACCEPTED;
+    }
+
+    /** Records that the learner must wait because too many other learners are synchronizing. */
+    void throttle() {
+        throttled = true;
+    }
+
+    boolean isThrottled() {
+        return throttled;
+    }
+
+    /** Records that synchronization starts, with a snapshot or with transactions only. */
+    void startSync(boolean snapshot) {
+        throttled = false;
+        needsSnapshot = snapshot;
+    }
+
+    /** Returns whether a synchronization of the given kind has started and has not been acknowledged yet. */
+    boolean isSynchronizing(boolean snapshot) {
+        return (step == Step.STREAMING || step == Step.SENT) && needsSnapshot == snapshot;
+    }
+
+    /** Records that the whole history has been sent, and the zxid up to which it is committed. */
+    void sent(long committedZxid) {
+        step = Step.SENT;
+        historyEnd = committedZxid;
+    }
+
+    /** Records that the learner has acknowledged the history as durable. */
+    public void synced(long nowMillis) {
+        step = Step.SYNCED;
+        ackedZxid = Math.max(ackedZxid, historyEnd);
+        progressMillis = nowMillis;
+        confirmedBytes = sentBytes;
+    }
+
+    /** Records that the on-disk log is being sent up to a zxid. */
+    void stream(long throughZxid) {
+        step = Step.STREAMING;
+        streamedThrough = throughZxid;
+    }
+
+    long streamedThrough() {
+        return streamedThrough;
+    }
+
+    /** Returns whether the learner receives new proposals and commits. */
+    public boolean isLive() {
+        return step == Step.SENT || isSynced();
+    }
+
+    /** Returns whether the learner has acknowledged the whole history as durable. */
+    public boolean isSynced() {
+        return step == Step.SYNCED || step == Step.SERVING;
+    }
+
+    /**
+     * Returns the time by which the learner's next message must arrive. There is no deadline while the history is being
+     * streamed, or while the synchronized learner waits for a quorum to synchronize.
+     */
+    long deadlineMillis() {
+        return step == Step.STREAMING || step == Step.SYNCED ? Long.MAX_VALUE : deadlineMillis;
+    }
+
+    void deadlineMillis(long deadlineMillis) {
+        this.deadlineMillis = deadlineMillis;
+    }
+
+    /** Ends the handshake of a synchronized learner, which may now serve clients. */
+    public void startServing(QuorumMessage.@Nullable SessionFencing fencing) {
+        if (fencing != null && supportsSessionFencing) {
+            send(fencing);
+        }
+        send(new QuorumMessage.UpToDate());
+        step = Step.SERVING;
+        effects.learnerJoined(serverId, observer);
+    }
+
+    // ---- sending
+
+    public void send(QuorumMessage message) {
+        sentBytes += MESSAGE_BYTES;
+        effects.send(link, message);
+    }
+
+    public void send(QuorumMessage message, int txnBytes) {
+        sentBytes += txnBytes;
+        send(message);
+    }
+
+    /** Returns the number of bytes sent whose receipt the learner has not confirmed. */
+    long unconfirmedBytes() {
+        return sentBytes - confirmedBytes;
+    }
+
+    // ---- proposals
+
+    public long ackedZxid() {
+        return ackedZxid;
+    }
+
+    public void acked(long zxid, long nowMillis) {
+        if (zxid > ackedZxid) {
+            ackedZxid = zxid;
+            ackMillis = nowMillis - progressMillis;
+            progressMillis = nowMillis;
+        }
+    }
+
+    /** Restarts the acknowledgement timeout if the new proposal is the only outstanding one. */
+    public void proposed(long previousZxid, long nowMillis) {
+        if (ackedZxid >= previousZxid) {
+            progressMillis = nowMillis;
+        }
+    }
+
+    /** Returns how long the latest acknowledgement took. */
+    public long ackMillis() {
+        return ackMillis;
+    }
+
+    public long progressMillis() {
+        return progressMillis;
+    }
+
+    // ---- pings; only a serving learner responds to them
+
+    /** Sends a ping, and returns its number for {@link #hasAnswered}. */
+    public long ping(long zxid) {
+        if (step == Step.SERVING) {
+            pingsSent++;
+            pings.add(sentBytes);
+        }
+        send(new QuorumMessage.Ping(zxid));
+        return pingsSent;
+    }
+
+    public boolean hasAnswered(long pingNumber) {
+        return pingsAnswered >= pingNumber;
+    }
+
+    boolean hasOpenPing() {
+        return !pings.isEmpty();
+    }
+
+    /** Records a ping response. Returns false if no ping was outstanding. */
+    public boolean answered() {
+        Long sent = pings.poll();
+        if (sent == null) {
+            return false;
+        }
+        pingsAnswered++;
+        confirmedBytes = Math.max(confirmedBytes, sent);
+        return true;
+    }
+
+    /** Makes the next ping part of the current round of pings with which {@code SyncRounds} confirms the leader. */
+    public void joinRound() {
+        roundPing = pingsSent + 1;
+    }
+
+    public void leaveRound() {
+        roundPing = Long.MAX_VALUE;
+    }
+
+    public boolean isInRound() {
+        return roundPing != Long.MAX_VALUE;
+    }
+
+    public boolean hasAnsweredRound() {
+        return hasAnswered(roundPing);
+    }
+}

@@ -1,0 +1,98 @@
+package io.zookit.zab.tracker;
+
+import io.zookit.wire.ElectionNotification;
+import io.zookit.zab.storage.FirstWrite;
+import io.zookit.zab.storage.HistoryOrigin;
+import io.zookit.zab.storage.LocalStorage;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What the other voters have reported about their transaction histories. Kept across role changes. */
+public final class PeerHistories {
+    /** The report of a voter that has committed data. Of a former voter, only the origin is kept. */
+    private record Report(long origin, @Nullable FirstWrite firstWrite, long epoch) {}
+
+    private static final Report NONE = new Report(HistoryOrigin.UNKNOWN, null, 0);
+
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Map<Long, Report> reports = new TreeMap<>();
+
+    /** The voters whose last notification had no origin, like every notification of Apache ZooKeeper. */
+    private final Set<Long> withoutOrigin = new TreeSet<>();
+
+    /** The last zxid that each voter reported when it was offered the stored snapshot. */
+    private final Map<Long, Long> offered = new TreeMap<>();
+
+    public PeerHistories(LocalStorage storage, MembershipTracker members) {
+        this.storage = storage;
+        this.members = members;
+    }
+
+    /** Records whether a voter's notification reports committed data and, if so, the origin of that data. */
+    public void update(long serverId, ElectionNotification vote) {
+        byte[] config = vote.config();
+        Report earlier = reports.remove(serverId);
+        withoutOrigin.remove(serverId);
+        if (!HistoryOrigin.isPresent(config)) {
+            if (members.isVoter(serverId)) {
+                withoutOrigin.add(serverId);
+            }
+        } else if (members.isVoter(serverId)) {
+            reports.put(serverId, new Report(HistoryOrigin.in(config), FirstWrite.in(config), vote.peerEpoch()));
+        } else if (earlier != null) {
+            reports.put(serverId, new Report(earlier.origin(), null, 0));
+        }
+    }
+
+    /** Returns whether a voter has reported that its history contains a committed transaction. */
+    public boolean hasCommitted(long serverId) {
+        return reports.containsKey(serverId);
+    }
+
+    /** Returns whether a voter has reported a history without client writes, which it is likely to discard. */
+    public boolean hasNoWrites(long serverId) {
+        FirstWrite reported = firstWriteOf(serverId);
+        return reported != null && !reported.exists();
+    }
+
+    /** Returns the first write that a voter has reported, or {@code null} if it has reported no committed history. */
+    public @Nullable FirstWrite firstWriteOf(long serverId) {
+        return reports.getOrDefault(serverId, NONE).firstWrite();
+    }
+
+    public long originOf(long serverId) {
+        return reports.getOrDefault(serverId, NONE).origin();
+    }
+
+    /**
+     * Returns whether a voter has committed data with a different origin than this server's. Neither server may ever
+     * synchronize from the other: equal zxids could denote different transactions, and the histories would mix.
+     */
+    public boolean hasForeignHistory(long serverId) {
+        long ours = storage.floor().origin();
+        Report theirs = reports.getOrDefault(serverId, NONE);
+        if (ours == HistoryOrigin.UNKNOWN) {
+            return storage.floor().zxid() != 0
+                    && HistoryOrigin.predates(storage.log().lastZxid(), theirs.origin(), theirs.epoch());
+        }
+        return theirs.origin() != HistoryOrigin.UNKNOWN && ours != theirs.origin();
+    }
+
+    /**
+     * Returns whether to offer a diverged voter the stored snapshot and the log after it, instead of TRUNC. Apache
+     * ZooKeeper applies both in memory, and saves the result at NEWLEADER. The first Zookit release looks the same to a
+     * leader, but refuses a snapshot that is older than its state, which may cause an election. The result is therefore
+     * false if the previous offer did not change the voter's log.
+     */
+    boolean tryOfferSnapshot(long serverId, long lastZxid) {
+        if (!withoutOrigin.contains(serverId) || offered.remove(serverId, lastZxid)) {
+            return false;
+        }
+        offered.put(serverId, lastZxid);
+        return true;
+    }
+}

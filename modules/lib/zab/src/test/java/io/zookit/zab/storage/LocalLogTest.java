@@ -1,0 +1,29 @@
+package io.zookit.zab.storage;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.Zxid;
+import io.zookit.zab.QuietEffects;
+import io.zookit.zab.driver.ZabSettings;
+import org.junit.jupiter.api.Test;
+
+class LocalLogTest {
+    private final LocalLog log = new LocalLog(
+            ZabSettings.of(1, 2000, 10, 5).limits(),
+            History.EMPTY,
+            HistoryOrigin.UNKNOWN,
+            FirstWrite.NO_ZXID,
+            new QuietEffects());
+
+    /** Otherwise a server that has lost its leader meanwhile would take its storage for one that hangs, and never vote again. */
+    @Test
+    void recordsSyncedDuringASnapshotCountWhenItIsAbandoned() {
+        long zxid = Zxid.of(1, 1);
+        log.append(zxid, new byte[1]);
+        log.beginInstallation();
+        assertFalse(log.appended(zxid), "the snapshot is going to take its place");
+        log.abandoned();
+        assertTrue(log.isDurable());
+    }
+}

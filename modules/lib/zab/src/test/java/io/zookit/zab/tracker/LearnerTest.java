@@ -1,0 +1,21 @@
+package io.zookit.zab.tracker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.zab.QuietEffects;
+import org.junit.jupiter.api.Test;
+
+class LearnerTest {
+    /** It answers pings only once it serves, and another one may need long for its history. */
+    @Test
+    void learnerWaitingForOthersIsNotTimedOut() {
+        Learner learner = new Learner(new QuietEffects(), 1, 10);
+        learner.sent(0);
+        assertEquals(10, learner.deadlineMillis());
+        learner.synced(5);
+        assertEquals(Long.MAX_VALUE, learner.deadlineMillis());
+        learner.step(Learner.Step.SERVING);
+        learner.deadlineMillis(20);
+        assertEquals(20, learner.deadlineMillis());
+    }
+}
