@@ -3,10 +3,12 @@ package io.zookit.wire;
 import io.zookit.model.Id;
 import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage.ChannelRequest;
+import io.zookit.wire.QuorumMessage.ChannelResponse;
 import io.zookit.wire.QuorumMessage.TouchedSession;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +65,7 @@ public final class QuorumCodec {
      * @return the message, or {@code null} if more bytes are needed
      * @throws WireFormatException if the packet is malformed; the caller must close the connection
      */
-    public static @Nullable QuorumMessage read(ByteBuffer bytes, int dataBytesMax) {
+    public static @Nullable QuorumMessage decode(ByteBuffer bytes, int dataBytesMax) {
         int start = bytes.position();
         int length = packetBytes(bytes, start, dataBytesMax);
         if (length < 0) {
@@ -82,6 +84,20 @@ public final class QuorumCodec {
             bytes.get(start + HEAD_BYTES, data);
         }
         return message(type, zxid, data);
+    }
+
+    /** Like {@link #decode}, for released builds of the consensus plugin, which expect typed lease messages. */
+    public static @Nullable QuorumMessage read(ByteBuffer bytes, int dataBytesMax) {
+        QuorumMessage message = decode(bytes, dataBytesMax);
+        if (message instanceof ChannelRequest request && request.type() == ChannelRequest.LEASES) {
+            return new QuorumMessage.RenewLeases(touched(request.body()));
+        } else if (message instanceof ChannelResponse response && response.type() == ChannelRequest.LEASES) {
+            return new QuorumMessage.LeasesRenewed(list(response.body(), JuteReader::readLong));
+        } else if (message instanceof QuorumMessage.SessionFencing fencing) {
+            // Such a plugin cannot relay other types, so it must not announce them to its observers.
+            return new QuorumMessage.SessionFencing(fencing.previousEpoch());
+        }
+        return message;
     }
 
     /** Returns the length of the packet at {@code start}, or -1 if it is incomplete. */
@@ -161,13 +177,16 @@ public final class QuorumCodec {
                 JuteReader reader = JuteReader.of(required(data, "INFORMANDACTIVATE"));
                 yield new QuorumMessage.InformAndActivate(zxid, reader.readLong(), reader.readRaw(reader.remaining()));
             }
-            case SESSION_FENCING -> new QuorumMessage.SessionFencing(Zxid.epoch(zxid), channelTypes(data));
+            case SESSION_FENCING ->
+                new QuorumMessage.SessionFencing(
+                        Zxid.epoch(zxid), data == null ? List.of() : list(data, JuteReader::readInt));
             case HEARTBEAT ->
                 new QuorumMessage.Heartbeat(
                         Math.max(JuteReader.of(required(data, "HEARTBEAT")).readInt(), 0));
             case MEMBER_UPDATE ->
                 new QuorumMessage.MemberUpdate(MemberState.read(JuteReader.of(required(data, "MEMBERUPDATE"))));
-            case MEMBER_STATES -> new QuorumMessage.MemberStates(memberStates(required(data, "MEMBERSTATES")));
+            case MEMBER_STATES ->
+                new QuorumMessage.MemberStates(list(required(data, "MEMBERSTATES"), MemberState::read));
             case LEADER_TRANSFER ->
                 new QuorumMessage.LeaderTransfer(
                         JuteReader.of(required(data, "LEADERTRANSFER")).readLong());
@@ -200,30 +219,16 @@ public final class QuorumCodec {
     }
 
     private static List<TouchedSession> touched(byte[] data) {
-        JuteReader reader = JuteReader.of(data);
-        List<TouchedSession> sessions = new ArrayList<>(data.length / TOUCHED_SESSION_BYTES);
-        while (reader.remaining() > 0) {
-            sessions.add(new TouchedSession(reader.readLong(), reader.readInt()));
-        }
-        return sessions;
+        return list(data, reader -> new TouchedSession(reader.readLong(), reader.readInt()));
     }
 
-    private static List<MemberState> memberStates(byte[] data) {
-        JuteReader reader = JuteReader.of(data);
-        List<MemberState> members = new ArrayList<>();
-        while (reader.remaining() > 0) {
-            members.add(MemberState.read(reader));
+    /** Decodes data that consists of elements without a count. */
+    private static <T> List<T> list(byte[] data, Function<JuteReader, T> element) {
+        List<T> elements = new ArrayList<>();
+        for (JuteReader reader = JuteReader.of(data); reader.remaining() > 0; ) {
+            elements.add(element.apply(reader));
         }
-        return members;
-    }
-
-    private static List<Integer> channelTypes(byte @Nullable [] data) {
-        JuteReader reader = JuteReader.of(data == null ? new byte[0] : data);
-        List<Integer> types = new ArrayList<>();
-        while (reader.remaining() > 0) {
-            types.add(reader.readInt());
-        }
-        return types;
+        return elements;
     }
 
     private static QuorumMessage channelMessage(int packetType, byte @Nullable [] data) {
@@ -237,7 +242,7 @@ public final class QuorumCodec {
         if (type == ChannelRequest.LEASES && body.length % (request ? TOUCHED_SESSION_BYTES : Long.BYTES) != 0) {
             throw new WireFormatException("a lease packet has an invalid length of " + body.length + " bytes");
         }
-        return request ? new ChannelRequest(type, body) : new QuorumMessage.ChannelResponse(type, body);
+        return request ? new ChannelRequest(type, body) : new ChannelResponse(type, body);
     }
 
     private static QuorumMessage revalidation(byte[] data) {
@@ -263,10 +268,10 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.Ping ping) {
             bare(writer, PING, ping.zxid());
         } else if (message instanceof QuorumMessage.Pong pong) {
-            writePong(writer, pong.zxid(), pong.sessions());
+            writeSessions(writer, PING, pong.zxid(), pong.sessions());
         } else if (message instanceof ChannelRequest request) {
             data(writer, request.type(), NO_ZXID, request.body());
-        } else if (message instanceof QuorumMessage.ChannelResponse response) {
+        } else if (message instanceof ChannelResponse response) {
             data(writer, response.type() + 1, NO_ZXID, response.body());
         } else if (message instanceof QuorumMessage.Heartbeat heartbeat) {
             writeInt(writer, HEARTBEAT, NO_ZXID, heartbeat.timeoutMillis());
@@ -331,6 +336,12 @@ public final class QuorumCodec {
             writer.writeLong(activate.designatedLeader());
             writer.writeRaw(activate.txn(), 0, activate.txn().length);
             noIds(writer);
+        } else if (message instanceof QuorumMessage.RenewLeases renew) {
+            writeSessions(writer, ChannelRequest.LEASES, NO_ZXID, renew.sessions());
+        } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
+            head(writer, ChannelRequest.LEASES + 1, NO_ZXID, renewed.refused().size() * Long.BYTES);
+            renewed.refused().forEach(writer::writeLong);
+            noIds(writer);
         } else if (message instanceof QuorumMessage.Unknown unknown) {
             throw new IllegalArgumentException("a packet of the unknown type " + unknown.type() + " cannot be sent");
         }
@@ -354,8 +365,8 @@ public final class QuorumCodec {
         }
     }
 
-    private static void writePong(JuteWriter writer, long zxid, List<TouchedSession> sessions) {
-        head(writer, PING, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
+    private static void writeSessions(JuteWriter writer, int type, long zxid, List<TouchedSession> sessions) {
+        head(writer, type, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
         for (TouchedSession session : sessions) {
             writer.writeLong(session.sessionId());
             writer.writeInt(session.timeoutMillis());

@@ -142,6 +142,10 @@ public sealed interface QuorumMessage {
      *     and does not pass it on to its observers
      */
     record SessionFencing(long previousEpoch, List<Integer> channelTypes) implements QuorumMessage {
+        public SessionFencing(long previousEpoch) {
+            this(previousEpoch, List.of());
+        }
+
         /** Returns whether a learner that has received this message may send a request. */
         public boolean accepts(ChannelRequest request) {
             return request.type() == ChannelRequest.LEASES || channelTypes.contains(request.type());
@@ -161,6 +165,12 @@ public sealed interface QuorumMessage {
 
     /** Leader to learner: the response to the oldest {@link ChannelRequest}. The packet type is {@code type + 1}. */
     record ChannelResponse(int type, byte[] body) implements QuorumMessage {}
+
+    /** A lease request, as returned by {@link QuorumCodec#read}. */
+    record RenewLeases(List<TouchedSession> sessions) implements QuorumMessage {}
+
+    /** A lease response, as returned by {@link QuorumCodec#read}. */
+    record LeasesRenewed(List<Long> refused) implements QuorumMessage {}
 
     /**
      * Either direction: the sender is alive. This and the next four messages are Zookit extensions, negotiated with

@@ -47,7 +47,7 @@ class CapturedQuorumTest {
             copyAuthentication(bytes, writer);
             int messages = 0;
             while (bytes.hasRemaining()) {
-                QuorumMessage message = QuorumCodec.read(bytes, DATA_BYTES_MAX);
+                QuorumMessage message = QuorumCodec.decode(bytes, DATA_BYTES_MAX);
                 QuorumCodec.write(writer, message);
                 messages++;
                 assertFalse(message instanceof QuorumMessage.Unknown);
@@ -83,7 +83,7 @@ class CapturedQuorumTest {
         int start = 0;
         for (int end = 0; end <= captured.length; end++) {
             bytes.position(start).limit(end);
-            QuorumMessage message = QuorumCodec.read(bytes, DATA_BYTES_MAX);
+            QuorumMessage message = QuorumCodec.decode(bytes, DATA_BYTES_MAX);
             if (message == null) {
                 assertEquals(start, bytes.position());
             } else {
@@ -102,11 +102,11 @@ class CapturedQuorumTest {
                 .putLong(1)
                 .putInt(DATA_BYTES_MAX + 1)
                 .flip();
-        assertThrows(WireFormatException.class, () -> QuorumCodec.read(data, DATA_BYTES_MAX));
+        assertThrows(WireFormatException.class, () -> QuorumCodec.decode(data, DATA_BYTES_MAX));
 
         ByteBuffer negative =
                 ByteBuffer.allocate(16).putInt(2).putLong(1).putInt(-2).flip();
-        assertThrows(WireFormatException.class, () -> QuorumCodec.read(negative, DATA_BYTES_MAX));
+        assertThrows(WireFormatException.class, () -> QuorumCodec.decode(negative, DATA_BYTES_MAX));
 
         ByteBuffer ids = ByteBuffer.allocate(20)
                 .putInt(1)
@@ -114,7 +114,7 @@ class CapturedQuorumTest {
                 .putInt(-1)
                 .putInt(1 << 20)
                 .flip();
-        assertThrows(WireFormatException.class, () -> QuorumCodec.read(ids, DATA_BYTES_MAX));
+        assertThrows(WireFormatException.class, () -> QuorumCodec.decode(ids, DATA_BYTES_MAX));
     }
 
     @Test
@@ -124,7 +124,8 @@ class CapturedQuorumTest {
             bytes.put(new byte[3]).putInt(-1).flip();
             boolean anything = type == 2 || type == 8;
             if (!anything) {
-                assertThrows(WireFormatException.class, () -> QuorumCodec.read(bytes, DATA_BYTES_MAX), "type " + type);
+                assertThrows(
+                        WireFormatException.class, () -> QuorumCodec.decode(bytes, DATA_BYTES_MAX), "type " + type);
             }
         }
         for (int type : new int[] {1, 2, 6, 8, 9, 17, 18, 19}) {
@@ -134,7 +135,7 @@ class CapturedQuorumTest {
                     .putInt(-1)
                     .putInt(-1)
                     .flip();
-            assertThrows(WireFormatException.class, () -> QuorumCodec.read(bytes, DATA_BYTES_MAX), "type " + type);
+            assertThrows(WireFormatException.class, () -> QuorumCodec.decode(bytes, DATA_BYTES_MAX), "type " + type);
         }
     }
 
@@ -153,8 +154,20 @@ class CapturedQuorumTest {
                 .putInt(-1)
                 .putInt(-1)
                 .flip();
-        assertEquals(new QuorumMessage.Unknown(77), QuorumCodec.read(bytes, DATA_BYTES_MAX));
-        assertNull(QuorumCodec.read(bytes, DATA_BYTES_MAX));
+        assertEquals(new QuorumMessage.Unknown(77), QuorumCodec.decode(bytes, DATA_BYTES_MAX));
+        assertNull(QuorumCodec.decode(bytes, DATA_BYTES_MAX));
+    }
+
+    @Test
+    void releasedPluginsStillReceiveTypedLeaseMessages() {
+        for (QuorumMessage message : List.of(
+                new QuorumMessage.SessionFencing(7),
+                new QuorumMessage.RenewLeases(List.of(new QuorumMessage.TouchedSession(-5, 4_000))),
+                new QuorumMessage.LeasesRenewed(List.of(-5L, 6L)))) {
+            JuteWriter writer = new JuteWriter(64);
+            QuorumCodec.write(writer, message);
+            assertEquals(message, QuorumCodec.read(writer.toByteBuffer(), DATA_BYTES_MAX));
+        }
     }
 
     @Test
@@ -171,7 +184,7 @@ class CapturedQuorumTest {
 
     private static void assertPacket(String withoutIds, QuorumMessage message) {
         String hex = withoutIds.replace(" ", "") + "ffffffff";
-        QuorumMessage read = QuorumCodec.read(ByteBuffer.wrap(HexFormat.of().parseHex(hex)), DATA_BYTES_MAX);
+        QuorumMessage read = QuorumCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(hex)), DATA_BYTES_MAX);
         for (QuorumMessage each : List.of(message, read)) {
             JuteWriter writer = new JuteWriter(64);
             QuorumCodec.write(writer, each);
@@ -195,7 +208,7 @@ class CapturedQuorumTest {
             }
             ByteBuffer bytes = ByteBuffer.wrap(noise);
             try {
-                while (QuorumCodec.read(bytes, 64) != null) {
+                while (QuorumCodec.decode(bytes, 64) != null) {
                     assertTrue(bytes.position() <= noise.length);
                 }
             } catch (WireFormatException refused) {
@@ -212,7 +225,7 @@ class CapturedQuorumTest {
         ByteBuffer bytes = ByteBuffer.wrap(captured(file));
         List<QuorumMessage> messages = new ArrayList<>();
         while (bytes.hasRemaining()) {
-            messages.add(QuorumCodec.read(bytes, DATA_BYTES_MAX));
+            messages.add(QuorumCodec.decode(bytes, DATA_BYTES_MAX));
         }
         return messages;
     }

@@ -290,7 +290,7 @@ class CapturedExchangeTest {
         ByteBuffer bytes = ByteBuffer.wrap(captured);
         List<QuorumMessage> messages = new ArrayList<>();
         while (bytes.hasRemaining()) {
-            QuorumMessage message = QuorumCodec.read(bytes, 1 << 20);
+            QuorumMessage message = QuorumCodec.decode(bytes, 1 << 20);
             messages.add(message);
             if (message instanceof QuorumMessage.Snap) {
                 int end = bytes.position();

@@ -26,8 +26,8 @@ final class Messages {
         QuorumCodec.write(writer, message);
         byte[] bytes = writer.toByteArray();
         ByteBuffer tooFew = ByteBuffer.wrap(bytes, 0, bytes.length - 1);
-        Check.state(QuorumCodec.read(tooFew, BYTES_MAX) == null, "a packet without its last byte was read");
-        QuorumMessage copy = QuorumCodec.read(ByteBuffer.wrap(bytes), BYTES_MAX);
+        Check.state(QuorumCodec.decode(tooFew, BYTES_MAX) == null, "a packet without its last byte was read");
+        QuorumMessage copy = QuorumCodec.decode(ByteBuffer.wrap(bytes), BYTES_MAX);
         Check.state(copy != null, "a packet that was written could not be read: " + message);
         return Objects.requireNonNull(copy);
     }

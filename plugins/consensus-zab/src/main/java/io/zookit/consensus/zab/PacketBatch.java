@@ -35,7 +35,7 @@ final class PacketBatch {
      */
     void take(ByteBuffer bytes, int dataBytesMax) {
         @Nullable QuorumMessage next;
-        while (!isFull() && !endWithSnapshot() && (next = QuorumCodec.read(bytes, dataBytesMax)) != null) {
+        while (!isFull() && !endWithSnapshot() && (next = QuorumCodec.decode(bytes, dataBytesMax)) != null) {
             add(next);
         }
     }

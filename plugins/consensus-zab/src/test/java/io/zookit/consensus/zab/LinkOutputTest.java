@@ -44,7 +44,7 @@ class LinkOutputTest {
 
     private static long zxid(PeerInputBuffer intake) throws IOException {
         while (true) {
-            QuorumMessage message = QuorumCodec.read(intake.unread(), Integer.MAX_VALUE);
+            QuorumMessage message = QuorumCodec.decode(intake.unread(), Integer.MAX_VALUE);
             if (message instanceof QuorumMessage.Proposal proposal) {
                 return proposal.zxid();
             }

@@ -75,12 +75,12 @@ final class ScriptedLeader implements AutoCloseable {
 
     /** Reads packets until one of that kind has come. */
     void await(Class<? extends QuorumMessage> kind) throws IOException {
-        QuorumMessage message = QuorumCodec.read(intake.unread(), DATA_BYTES_MAX);
+        QuorumMessage message = QuorumCodec.decode(intake.unread(), DATA_BYTES_MAX);
         while (!kind.isInstance(message)) {
             if (message == null) {
                 intake.more();
             }
-            message = QuorumCodec.read(intake.unread(), DATA_BYTES_MAX);
+            message = QuorumCodec.decode(intake.unread(), DATA_BYTES_MAX);
         }
     }
 
