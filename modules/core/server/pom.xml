@@ -141,5 +141,38 @@
                 <filtering>true</filtering>
             </resource>
         </resources>
+        <plugins>
+            <!-- Sets zookit.commit, unless the command line does. Without a repository, it uses the file that git archive fills in. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>commit</id>
+                        <phase>initialize</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <exportAntProperties>true</exportAntProperties>
+                            <target>
+                                <exec executable="git" dir="${project.basedir}/../../.." failifexecutionfails="false"
+                                      outputproperty="git.output" errorproperty="git.error" resultproperty="git.status">
+                                    <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --exclude=*"/>
+                                </exec>
+                                <condition property="zookit.commit" value="${git.output}">
+                                    <equals arg1="${git.status}" arg2="0"/>
+                                </condition>
+                                <loadfile property="zookit.commit" srcFile="${project.basedir}/../../../.mvn/commit" quiet="true">
+                                    <filterchain>
+                                        <striplinebreaks/>
+                                    </filterchain>
+                                </loadfile>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
     </build>
 </project>

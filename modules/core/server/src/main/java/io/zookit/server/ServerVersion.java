@@ -19,7 +19,6 @@ final class ServerVersion {
      */
     static final String PROTOCOL = "3.9.6";
 
-    private static final String BUILD_FACTS = "build.properties";
     private static final DateTimeFormatter BUILT_ON =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT);
 
@@ -27,7 +26,19 @@ final class ServerVersion {
 
     /** Returns the output of {@code zkServer.sh version}. */
     static String line() {
-        return "Zookit, version: " + own() + ", ZooKeeper protocol " + PROTOCOL;
+        return "Zookit, version: " + own() + ", ZooKeeper protocol " + PROTOCOL + System.lineSeparator() + revision();
+    }
+
+    /** Returns the build number, which selects the upgrade steps, and the commit of the sources. */
+    static String revision() {
+        return revision(read("revision.properties"));
+    }
+
+    static String revision(Properties recorded) {
+        String commit = recorded.getProperty("commit", "");
+        // A build without Git metadata leaves a placeholder.
+        boolean known = !commit.isEmpty() && !commit.startsWith("$");
+        return "Build " + recorded.getProperty("build") + ", commit " + (known ? commit : "unknown");
     }
 
     /** Returns the Zookit version, or {@code development} if the code is not packaged. */
@@ -46,15 +57,19 @@ final class ServerVersion {
     }
 
     private static Instant builtAt() {
-        Properties facts = new Properties();
-        try (InputStream file = ServerVersion.class.getResourceAsStream(BUILD_FACTS)) {
+        return Instant.parse(Objects.requireNonNull(read("build.properties").getProperty("builtAt"), "builtAt"));
+    }
+
+    private static Properties read(String resource) {
+        Properties properties = new Properties();
+        try (InputStream file = ServerVersion.class.getResourceAsStream(resource)) {
             if (file == null) {
-                throw new IllegalStateException(BUILD_FACTS + " is missing beside " + ServerVersion.class);
+                throw new IllegalStateException(resource + " is missing beside " + ServerVersion.class);
             }
-            facts.load(file);
+            properties.load(file);
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(BUILD_FACTS + " cannot be read", unreadable);
+            throw new UncheckedIOException(resource + " cannot be read", unreadable);
         }
-        return Instant.parse(Objects.requireNonNull(facts.getProperty("builtAt"), "builtAt"));
+        return properties;
     }
 }

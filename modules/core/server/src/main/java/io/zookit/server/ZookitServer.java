@@ -125,10 +125,11 @@ public final class ZookitServer implements AutoCloseable {
 
     private void run(Config config, PluginSource source) {
         LOG.info(
-                "Zookit {} (ZooKeeper protocol {}) on Java {}",
+                "Zookit {} (ZooKeeper protocol {}) on Java {}. {}",
                 ServerVersion.own(),
                 ServerVersion.PROTOCOL,
-                Runtime.version());
+                Runtime.version(),
+                ServerVersion.revision());
         Surroundings surroundings = Surroundings.ofMachine(name);
         Plugins made = Plugins.load(config, source, surroundings);
         plugins = made;
