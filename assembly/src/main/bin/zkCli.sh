@@ -3,7 +3,7 @@
 #
 #   zkCli.sh [-server HOST:PORT[,HOST:PORT]...[/PATH]] [-timeout MILLISECONDS] [-r] [-client-configuration FILE] [command]
 #
-# TLS and SASL are set in CLIENT_JVMFLAGS, or in that file: docs/operate/security.md.
+# TLS and SASL are set in CLIENT_JVMFLAGS, or in that file: docs/reference/key-stores.md.
 #
 # Without a command it reads lines from standard input; help lists the commands. Exit codes: 0 done, 1 failed, 127 there is no such command.
 

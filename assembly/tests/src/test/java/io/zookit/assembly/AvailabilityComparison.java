@@ -24,7 +24,7 @@ final class AvailabilityComparison {
 
     private AvailabilityComparison() {}
 
-    /** Returns the schedules for the table in {@code docs/internals/testing.md}. */
+    /** Returns the schedules for the table in {@code docs/internals/measurements.md}. */
     static List<FaultSchedule> standardSchedules() {
         FaultSchedule three = FaultSchedule.of(BUILD, BUILD, BUILD).with(Timing.COMPARISON);
         return List.of(

@@ -34,8 +34,9 @@ class EmbeddingIT {
     @Test
     void aPomAndATestInAnEmptyFolderSucceedBesideApachesClient() throws Exception {
         Path project = Files.createDirectories(directory.resolve("inventory"));
-        PAGE.write("pom.xml", project);
-        PAGE.write("src/test/java/HelloTest.java", project);
+        Page guide = Page.of("docs/develop/test-servers.md");
+        guide.write("pom.xml", project);
+        guide.write("src/test/java/HelloTest.java", project);
 
         String output = maven.run(0, project, "test");
 

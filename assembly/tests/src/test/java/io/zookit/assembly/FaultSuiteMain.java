@@ -23,7 +23,7 @@ final class FaultSuiteMain {
               --jobs N            run N schedules at a time (default: 1)
               --list              print the schedules without running them
               --compare           also run each schedule on Apache ZooKeeper, and print a table of the disruptions;
-                                  without seeds, the schedules are those of docs/internals/testing.md
+                                  without seeds, the schedules are those of docs/internals/measurements.md
               --rounds N          repeat each comparison N times, and report the medians (default: 1)
               --build             rebuild the distribution and the suite first
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * fencing token ({@link #token}) with each write, and make the protected resource reject any token below the highest
  * that it has seen.
  *
- * <p>This lock interoperates with Curator and kazoo locks on the same path. {@code docs/develop/recipes.md} lists the
+ * <p>This lock interoperates with Curator and kazoo locks on the same path. {@code docs/reference/recipe-details.md} lists the
  * compatible lock types.
  */
 public final class Lock implements AutoCloseable {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -14,13 +15,16 @@ import org.junit.jupiter.api.Test;
 /** Rules about the pages in docs/ and the READMEs. */
 class DocumentationRulesTest {
     private static final Path ROOT = SourceTree.root();
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
+    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
+    private static final Pattern DOCS_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+    private static final String POINTER = "This page has moved";
     private static final Pattern NAMED =
             Pattern.compile("`((?:docs|deploy|modules|plugins|templates)/[\\w./-]+\\.\\w+)`");
 
     private static List<Path> pages() {
         List<Path> pages = new ArrayList<>(SourceTree.filesBelow(ROOT.resolve("docs"), ".md"));
-        for (String name : List.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md")) {
+        for (String name : List.of(
+                "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "site/README.md")) {
             pages.add(ROOT.resolve(name));
         }
         return pages;
@@ -28,15 +32,87 @@ class DocumentationRulesTest {
 
     /** Reason: a page is found by a link or not at all. */
     @Test
-    void everyLinkLeadsToAFile() {
+    void everyLinkLeadsToAFileAndHeading() {
         List<String> violations = new ArrayList<>();
-        for (Path page : pages()) {
+        List<Path> pages = pages();
+        pages.addAll(sources(".md"));
+        for (Path page : pages) {
             Matcher link = LINK.matcher(SourceTree.textOf(page));
             while (link.find()) {
-                if (!Files.exists(page.resolveSibling(link.group(1)))) {
-                    violations.add(ROOT.relativize(page) + " links to " + link.group(1));
+                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+                if (!Files.exists(target)
+                        || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+                    violations.add(ROOT.relativize(page) + " links to " + link.group());
                 }
             }
+        }
+        assertEquals("", String.join("\n", violations));
+    }
+
+    private static List<String> anchors(Path page) {
+        return SourceTree.textOf(page)
+                .lines()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> line.toLowerCase(Locale.ROOT)
+                        .replaceAll("^#+ |[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    private static List<Path> sources(String... suffixes) {
+        List<Path> files = new ArrayList<>();
+        for (String folder : List.of("assembly", "conf", "deploy", "modules", "plugins", "templates")) {
+            for (String suffix : suffixes) {
+                files.addAll(SourceTree.filesBelow(ROOT.resolve(folder), suffix));
+            }
+        }
+        return files;
+    }
+
+    /** Reason: released messages, alerts, charts and Javadoc name these pages, and cannot be changed. */
+    @Test
+    void releasedPathsLeadToTheirSubjects() {
+        assertLeadsTo("assembling.md", "bundle-a-java-runtime");
+        assertLeadsTo("configuration.md", "configuration");
+        assertLeadsTo("custom-distributions.md", "bundle-a-java-runtime");
+        assertLeadsTo("deploying.md", "debian");
+        assertLeadsTo("encryption.md", "rotate-the-key");
+        assertLeadsTo("history.md", "http-api");
+        assertLeadsTo("java-client.md", "session-certainty");
+        assertLeadsTo("jwt.md", "renewal-and-key-rotation");
+        assertLeadsTo("kubernetes.md", "install-a-three-server-ensemble");
+        assertLeadsTo("libraries.md", "libraries-in-a-distribution");
+        assertLeadsTo("monitoring.md", "set-up-monitoring", "metrics");
+        assertLeadsTo("public-api.md", "compatibility");
+        assertLeadsTo("recipes.md", "sharing-a-lock-with-curator-and-kazoo");
+        assertLeadsTo("runbook.md", "credentials", "quorum-lost");
+        assertLeadsTo("running.md", "start-and-stop");
+        assertLeadsTo("security.md", "what-is-open-by-default", "tls-for-clients", "sasl-for-clients");
+        assertLeadsTo("tools.md", "inspect-and-verify-data");
+        assertLeadsTo("writing-a-storage-plugin.md", "writing-a-storage-plugin");
+        assertLeadsTo("writing-an-auth-plugin.md", "writing-an-authentication-plugin");
+    }
+
+    private static void assertLeadsTo(String name, String... headings) {
+        Path page = ROOT.resolve("docs").resolve(name);
+        String text = SourceTree.textOf(page);
+        List<String> found = new ArrayList<>(anchors(page));
+        if (text.startsWith(POINTER)) {
+            LINK.matcher(text).results().forEach(link -> found.addAll(anchors(page.resolveSibling(link.group(1)))));
+        }
+        assertTrue(found.containsAll(List.of(headings)), () -> name + " does not lead to " + List.of(headings));
+    }
+
+    /** Reason: a message that names a missing page does not help. */
+    @Test
+    void sourcesNameExistingPages() {
+        List<String> violations = new ArrayList<>();
+        for (Path file : sources(".java", ".sh", ".yml", ".yaml", ".cfg", ".service", ".md")) {
+            DOCS_PATH
+                    .matcher(SourceTree.textOf(file))
+                    .results()
+                    .filter(path -> !Files.exists(ROOT.resolve(path.group())))
+                    .forEach(path -> violations.add(ROOT.relativize(file) + " names " + path.group()));
         }
         assertEquals("", String.join("\n", violations));
     }
@@ -64,7 +140,7 @@ class DocumentationRulesTest {
         String index = SourceTree.textOf(docs.resolve("README.md"));
         for (Path page : SourceTree.filesBelow(docs, ".md")) {
             String name = docs.relativize(page).toString().replace('\\', '/');
-            if (!SourceTree.textOf(page).startsWith("This page has moved")
+            if (!SourceTree.textOf(page).startsWith(POINTER)
                     && !name.equals("README.md")
                     && !index.contains("](" + name + ")")) {
                 violations.add("docs/README.md does not link to " + name);

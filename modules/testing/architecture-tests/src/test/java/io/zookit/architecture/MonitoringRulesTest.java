@@ -90,8 +90,8 @@ class MonitoringRulesTest {
 
     @Test
     void docsListOnlyExistingMetrics() {
-        String page = SourceTree.textOf(ROOT.resolve("docs/operate/monitoring.md"));
-        String metrics = page.substring(page.indexOf("\n## Metrics\n"), page.indexOf("\n## Health\n"));
+        String page = SourceTree.textOf(ROOT.resolve("docs/reference/metrics.md"));
+        String metrics = page.substring(0, page.indexOf("\n## JMX\n"));
         assertKnown(namesIn(FIRST_CELL, metrics), 50);
     }
 }

@@ -71,7 +71,7 @@ final class LogRecords {
         }
     }
 
-    /** Updates the model to match the log after a crash, which keeps either all unsynced records or none. */
+    /** Updates the model to match the log after a crash, which keeps a prefix of the unsynced records. */
     void settle(TransactionLog log) {
         long last = log.lastZxid();
         if (!appended.isEmpty() && last >= appended.firstKey()) {

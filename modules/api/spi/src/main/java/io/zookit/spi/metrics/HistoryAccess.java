@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queries the history of znode changes on a running server. The results reveal all data regardless of ACLs, so the
  * caller must check {@link StateAccess#clearance} first. Thread-safe. Calls block, and their time and memory are
- * bounded. Parameters and results are those of the HTTP API in {@code docs/operate/history.md}. Failures are
+ * bounded. Parameters and results are those of the HTTP API in {@code docs/reference/recovery.md}. Failures are
  * {@link io.zookit.spi.storage.HistoryException}, {@link io.zookit.spi.storage.StorageException} or
  * {@link ServerBusyException}.
  */
