@@ -152,6 +152,14 @@
                     <exclude>**/PartialRequestsTest.java</exclude>
                 </excludes>
             </resource>
+            <!-- For check-config. -->
+            <resource>
+                <directory>../../../docs/reference</directory>
+                <targetPath>io/zookit/cli</targetPath>
+                <includes>
+                    <include>upgrade-steps.md</include>
+                </includes>
+            </resource>
         </resources>
     </build>
 </project>

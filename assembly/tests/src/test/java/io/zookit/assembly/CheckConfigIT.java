@@ -72,6 +72,18 @@ class CheckConfigIT {
     }
 
     @Test
+    void upgradeStepsDependOnTheOldBuild() throws Exception {
+        List<String> lines = List.of("skipACL=true");
+        String text = check(0, lines, "--upgrade-from", "1");
+        assertTrue(text.contains("UPGRADE build 2, skipACL: "), text);
+        text = check(
+                0, lines, "--upgrade-from", Distribution.built().directory().toString());
+        assertFalse(text.contains("UPGRADE"), text);
+        text = check(2, lines, "--upgrade-from", directory.toString());
+        assertTrue(text.contains("neither the directory of a Zookit installation"), text);
+    }
+
+    @Test
     void anInvalidJaasFileIsFound() throws Exception {
         Path jaas = Files.writeString(directory.resolve("jaas.conf"), "Server { missing.Flag };");
         String text = check(2, List.of("java.security.auth.login.config=" + jaas));

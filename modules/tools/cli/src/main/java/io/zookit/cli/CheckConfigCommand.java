@@ -73,6 +73,14 @@ final class CheckConfigCommand implements Callable<Integer> {
     @Option(names = "--effective", description = "Also print each value in effect and its origin. Secrets are masked.")
     private boolean effective;
 
+    @Option(
+            names = "--upgrade-from",
+            paramLabel = "OLD",
+            converter = BuildNumber.class,
+            description =
+                    "Also print the upgrade steps that can apply. OLD is the directory or the build number of the installation that you replace.")
+    private @Nullable Integer oldBuild;
+
     @Override
     public Integer call() {
         PrintWriter out = Console.require(spec).commandLine().getOut();
@@ -97,6 +105,9 @@ final class CheckConfigCommand implements Callable<Integer> {
         if (effective && config.entry("config.file").isPresent()) {
             Plugins.effectiveSettings(config, tools.pluginSource())
                     .forEach(entry -> out.println(entry.key() + "=" + masked(entry) + "  # " + origin(entry)));
+        }
+        if (oldBuild != null && config.entry("config.file").isPresent()) {
+            UpgradeSteps.load().print(oldBuild, config, out);
         }
         return report(problems, check.joinProblems(), out);
     }
