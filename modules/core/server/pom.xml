@@ -155,10 +155,11 @@
                         </goals>
                         <configuration>
                             <exportAntProperties>true</exportAntProperties>
-                            <target>
-                                <exec executable="git" dir="${project.basedir}/../../.." failifexecutionfails="false"
+                            <target xmlns:if="ant:if">
+                                <available file="${project.basedir}/../../../.git" property="git.present"/>
+                                <exec if:set="git.present" executable="git" dir="${project.basedir}/../../.." failifexecutionfails="false"
                                       outputproperty="git.output" errorproperty="git.error" resultproperty="git.status">
-                                    <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --exclude=*"/>
+                                    <arg line="describe --always --dirty --abbrev=40 --exclude=*"/>
                                 </exec>
                                 <condition property="zookit.commit" value="${git.output}">
                                     <equals arg1="${git.status}" arg2="0"/>
