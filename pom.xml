@@ -713,6 +713,9 @@
                                     <filesets>
                                         <fileset>
                                             <directory>${project.build.outputDirectory}</directory>
+                                            <includes>
+                                                <include>**/*.class</include>
+                                            </includes>
                                         </fileset>
                                     </filesets>
                                 </configuration>
