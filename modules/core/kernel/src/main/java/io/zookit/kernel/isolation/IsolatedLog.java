@@ -30,12 +30,7 @@ record IsolatedLog(TransactionLog given, ContextLoader context) implements Trans
 
     @Override
     public long unbrokenFrom() {
-        ClassLoader before = context.enter();
-        try {
-            return given.unbrokenFrom();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        return context.call(given::unbrokenFrom);
     }
 
     @Override
@@ -75,41 +70,21 @@ record IsolatedLog(TransactionLog given, ContextLoader context) implements Trans
 
     @Override
     public void truncateAfter(long zxid) {
-        ClassLoader before = context.enter();
-        try {
-            given.truncateAfter(zxid);
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(() -> given.truncateAfter(zxid));
     }
 
     @Override
     public void retire(long committedZxid, long snapshotZxid) {
-        ClassLoader before = context.enter();
-        try {
-            given.retire(committedZxid, snapshotZxid);
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(() -> given.retire(committedZxid, snapshotZxid));
     }
 
     @Override
     public void roll() {
-        ClassLoader before = context.enter();
-        try {
-            given.roll();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(given::roll);
     }
 
     @Override
     public void purgeBefore(long zxid) {
-        ClassLoader before = context.enter();
-        try {
-            given.purgeBefore(zxid);
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(() -> given.purgeBefore(zxid));
     }
 }

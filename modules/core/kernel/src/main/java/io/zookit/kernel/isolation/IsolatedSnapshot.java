@@ -34,31 +34,16 @@ record IsolatedSnapshot(SnapshotWriter given, ContextLoader context) implements 
 
     @Override
     public void mayHoldLater(long zxid) {
-        ClassLoader before = context.enter();
-        try {
-            given.mayHoldLater(zxid);
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(() -> given.mayHoldLater(zxid));
     }
 
     @Override
     public void end(@Nullable Long digest) {
-        ClassLoader before = context.enter();
-        try {
-            given.end(digest);
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(() -> given.end(digest));
     }
 
     @Override
     public void close() {
-        ClassLoader before = context.enter();
-        try {
-            given.close();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(given::close);
     }
 }

@@ -44,12 +44,7 @@ public final class IsolatedStorage implements Storage {
 
     @Override
     public void open() {
-        ClassLoader before = context.enter();
-        try {
-            given.open();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(given::open);
     }
 
     @Override
@@ -102,22 +97,12 @@ public final class IsolatedStorage implements Storage {
 
     @Override
     public long usableBytes() {
-        ClassLoader before = context.enter();
-        try {
-            return given.usableBytes();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        return context.call(given::usableBytes);
     }
 
     @Override
     public void closesSoon() {
-        ClassLoader before = context.enter();
-        try {
-            given.closesSoon();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(given::closesSoon);
     }
 
     @Override
@@ -132,22 +117,12 @@ public final class IsolatedStorage implements Storage {
 
     @Override
     public boolean purgeBeside(int count) {
-        ClassLoader before = context.enter();
-        try {
-            return given.purgeBeside(count);
-        } finally {
-            ContextLoader.leave(before);
-        }
+        return context.call(() -> given.purgeBeside(count));
     }
 
     @Override
     public void close() {
-        ClassLoader before = context.enter();
-        try {
-            given.close();
-        } finally {
-            ContextLoader.leave(before);
-        }
+        context.run(given::close);
     }
 
     private record Snapshots(SnapshotStore given, ContextLoader context, Map<Thread, CountingSink> reads)
@@ -209,12 +184,7 @@ public final class IsolatedStorage implements Storage {
 
         @Override
         public void deleteSnapshot(long zxid) {
-            ClassLoader before = context.enter();
-            try {
-                given.deleteSnapshot(zxid);
-            } finally {
-                ContextLoader.leave(before);
-            }
+            context.run(() -> given.deleteSnapshot(zxid));
         }
     }
 
@@ -231,12 +201,7 @@ public final class IsolatedStorage implements Storage {
 
         @Override
         public void put(String name, byte[] value) {
-            ClassLoader before = context.enter();
-            try {
-                given.put(name, value);
-            } finally {
-                ContextLoader.leave(before);
-            }
+            context.run(() -> given.put(name, value));
         }
     }
 
@@ -264,12 +229,7 @@ public final class IsolatedStorage implements Storage {
 
         @Override
         public void close() {
-            ClassLoader before = context.enter();
-            try {
-                given.close();
-            } finally {
-                ContextLoader.leave(before);
-            }
+            context.run(given::close);
         }
     }
 }
