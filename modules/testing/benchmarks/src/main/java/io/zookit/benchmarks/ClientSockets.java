@@ -3,7 +3,6 @@ package io.zookit.benchmarks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** A group of connections, each with a session, that are opened sequentially and closed together. */
@@ -14,10 +13,6 @@ final class ClientSockets implements AutoCloseable {
         ClientSocket socket = ClientSocket.open(address);
         sockets.add(socket);
         return socket;
-    }
-
-    List<ClientSocket> all() {
-        return Collections.unmodifiableList(sockets);
     }
 
     /**

@@ -22,8 +22,6 @@ final class RequestFrames {
     private static final int CLOSE_SESSION = -11;
     private static final int GET_CHILDREN2 = 12;
     private static final int GET_ALL_CHILDREN_NUMBER = 104;
-    private static final int PING = 11;
-    private static final int PING_XID = -2;
     private static final int SET_WATCHES = 101;
     private static final int SET_WATCHES_XID = -8;
     private static final int ROOM_BESIDE_VALUE = 512;
@@ -131,10 +129,6 @@ final class RequestFrames {
                 .putInt(paths.size());
         paths.forEach(path -> putText(frame, path));
         return seal(frame.putInt(none));
-    }
-
-    static ByteBuffer ping() {
-        return seal(ByteBuffer.allocate(16).position(4).putInt(PING_XID).putInt(PING));
     }
 
     private static ByteBuffer putText(ByteBuffer frame, String text) {

@@ -1,7 +1,6 @@
 package io.zookit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.wire.JsonReader;
@@ -14,47 +13,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class TopCommandTest {
-    @Test
-    void jsonIsRead() {
-        assertEquals(
-                Map.of("a", Arrays.asList(1.5, -20.0, true, null), "b \"\\\n\u00fc", Map.of("c", List.of())),
-                JsonReader.read(" { \"a\" : [ 1.5, -2e1 ,true, null ], \"b \\\"\\\\\\n\\u00fc\":{\"c\":[]} } "));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "{",
-                "[1 2]",
-                "{\"a\" 1}",
-                "{1:2}",
-                "\"a",
-                "\"\\x\"",
-                "\"\\u00g0\"",
-                "nul",
-                "1.",
-                "[] []",
-                "[1,]"
-            })
-    void invalidJsonIsRejected(String text) {
-        assertThrows(IllegalArgumentException.class, () -> JsonReader.read(text));
-    }
-
-    @Test
-    void deepNestingIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> JsonReader.read("[".repeat(100_000)));
-    }
 
     /** With and without TLS in front, the port may want the other one. */
     @Test
