@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Declares one setting of a plugin. The configuration sets it as {@code <kind>.<id>.<name>=value} or through an alias.
  *
  * @param name the last part of the key, such as {@code preAllocSize}
- * @param defaultValue the value used if the setting is absent, or {@code null} if there is no default or the
- *     setting {@linkplain #standard inherits} it
+ * @param defaultValue the value used if the setting is absent, or {@code null} if there is no default; may also be
+ *     {@code null} if the setting {@linkplain #standard inherits} its default
  * @param description one sentence for the configuration reference: meaning, unit and range
  * @param aliases the standard {@code zoo.cfg} keys for this setting, without the {@code zookeeper.} prefix, such as
  *     {@code forceSync}. Each is also accepted as the system property {@code zookeeper.<alias>}. An alias such as
@@ -31,7 +31,7 @@ public record Setting(String name, @Nullable String defaultValue, String descrip
      * @param key the standard key, which becomes the only alias
      */
     public static Setting standard(String name, String key) {
-        return new Setting(name, null, STANDARD + key + ".", List.of(key));
+        return new Setting(name, ReleasedDefaults.of(key), STANDARD + key + ".", List.of(key));
     }
 
     /**

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.zookit.config.KeyCatalogue;
 import io.zookit.spi.Setting;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DeclaredSettingsTest {
@@ -27,8 +29,27 @@ class DeclaredSettingsTest {
 
     @Test
     void patternsAndKeysWithoutDefaultGiveNoDefault() {
-        assertNull(resolve(Setting.standard("weights", "weight.N")).defaultValue());
-        assertNull(resolve(Setting.standard("user", "superUser")).defaultValue());
+        assertNull(inheritedDefault("weight.N"));
+        assertNull(inheritedDefault("superUser"));
+    }
+
+    @Test
+    void releasedDefaultsAreAvailableWithoutTheCatalog() {
+        assertEquals("65536", Setting.standard("size", "preAllocSize").defaultValue());
+    }
+
+    @Test
+    void releasedDefaultsEqualThoseOfTheCatalog() {
+        KeyCatalogue.groups().values().stream().flatMap(List::stream).forEach(key -> {
+            String released = Setting.standard("any", key.name()).defaultValue();
+            if (released != null) {
+                assertEquals(Objects.requireNonNullElse(inheritedDefault(key.name()), ""), released, key.name());
+            }
+        });
+    }
+
+    private static @Nullable String inheritedDefault(String key) {
+        return resolve(new Setting("any", null, Setting.standard("any", key).description())).defaultValue();
     }
 
     @Test

@@ -41,7 +41,8 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
 
     /** Declares a setting with the default and description of the client port's key, which does not set it. */
     private static Setting withoutAlias(String name) {
-        return new Setting(name, null, Setting.standard(name, name).description());
+        Setting standard = Setting.standard(name, name);
+        return new Setting(name, standard.defaultValue(), standard.description());
     }
 
     /**

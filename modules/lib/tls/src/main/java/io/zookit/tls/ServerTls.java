@@ -108,7 +108,7 @@ public final class ServerTls {
         all.add(TlsKeys.setting(prefix, SuppliedContext.SETTING));
         // Only the client port has a standard key for the scheme.
         Setting scheme = TlsKeys.setting(TlsKeys.PREFIX, SCHEME);
-        all.add(new Setting(SCHEME, null, scheme.description(), List.of(TlsKeys.key(prefix, SCHEME))));
+        all.add(new Setting(SCHEME, scheme.defaultValue(), scheme.description(), List.of(TlsKeys.key(prefix, SCHEME))));
         return List.copyOf(all);
     }
 
