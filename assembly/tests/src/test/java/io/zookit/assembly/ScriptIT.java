@@ -330,6 +330,16 @@ class ScriptIT {
     }
 
     @Test
+    void versionHasOneLineOfStandardOutput() throws Exception {
+        String script = distribution.script().toString();
+        List<String> command = List.of("sh", "-c", "\"$0\" version 2> /dev/null", script);
+        try (Running run = Running.start(directory, Map.of(), command)) {
+            assertEquals(0, run.exitCode(), run.text());
+            assertTrue(run.text().strip().matches("Zookit, version: \\S+, ZooKeeper protocol [\\d.]+"), run.text());
+        }
+    }
+
+    @Test
     void versionAndUsage() throws Exception {
         assertRun(0, System.getProperty("zookit.version"), "version");
         assertRun(0, ", commit ", "version");

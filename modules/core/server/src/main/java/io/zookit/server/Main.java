@@ -68,6 +68,8 @@ public final class Main {
             System.out.print(ServerCommandLine.USAGE);
         } else if (invocation.isVersionRequested()) {
             System.out.println(ServerVersion.line());
+            // Scripts parse the standard output, and expect one line.
+            System.err.println(ServerVersion.revision());
         } else if (word != null) {
             System.out.print(FourLetterClient.send(invocation.host(), invocation.port(), word));
         } else if (invocation.isPluginListRequested()) {

@@ -24,9 +24,9 @@ final class ServerVersion {
 
     private ServerVersion() {}
 
-    /** Returns the output of {@code zkServer.sh version}. */
+    /** Returns the standard output of {@code zkServer.sh version}. */
     static String line() {
-        return "Zookit, version: " + own() + ", ZooKeeper protocol " + PROTOCOL + System.lineSeparator() + revision();
+        return "Zookit, version: " + own() + ", ZooKeeper protocol " + PROTOCOL;
     }
 
     /** Returns the build number, which selects the upgrade steps, and the commit of the sources. */
