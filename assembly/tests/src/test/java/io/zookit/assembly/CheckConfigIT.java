@@ -76,6 +76,9 @@ class CheckConfigIT {
         List<String> lines = List.of("skipACL=true");
         String text = check(0, lines, "--upgrade-from", "1");
         assertTrue(text.contains("UPGRADE build 2, skipACL: "), text);
+        assertFalse(text.contains("add --upgrade-from"), text);
+        text = check(0, lines);
+        assertTrue(text.contains("add --upgrade-from"), text);
         text = check(
                 0, lines, "--upgrade-from", Distribution.built().directory().toString());
         assertFalse(text.contains("UPGRADE"), text);

@@ -88,6 +88,12 @@ final class CheckConfigCommand implements Callable<Integer> {
         if (file.isEmpty()) {
             file = tools.properties().getOrDefault("zookit.config", "zoo.cfg");
         }
+        if (oldBuild == null && !configOnly) {
+            // The data does not record which build wrote it. Scripts parse the standard output.
+            PrintWriter err = Console.require(spec).commandLine().getErr();
+            err.println("If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
+            err.flush();
+        }
         Config config = Config.read(List.of(file), tools.properties());
         StartupCheck check = configOnly
                 ? StartupCheck.ofConfiguration(config, tools.pluginSource())
