@@ -10,9 +10,9 @@ package io.zookit.zab.storage;
  *     an epoch also has that epoch's whole initial history
  * @param history the range of zxids in the log
  * @param emptyVote whether the server votes if it has no data
- * @param unsynced whether synchronization was incomplete, as last saved by {@code ZabEffects.saveUnsynced}
+ * @param unsynced whether synchronization was incomplete, as last saved by {@link StorageEffects#saveUnsynced}
  * @param committedZxid the zxid up to which the history is known to be committed: the value last saved by
- *     {@code ZabEffects.saveCommitted}, or the zxid of the newest snapshot if that is higher; {@link #UNMARKED} if
+ *     {@link StorageEffects#saveCommitted}, or the zxid of the newest snapshot if that is higher; {@link #UNMARKED} if
  *     neither exists
  * @param origin the origin of the history, or {@link HistoryOrigin#UNKNOWN}
  * @param firstWriteZxid an upper bound for the zxid of the first client write; see {@link FirstWrite}
